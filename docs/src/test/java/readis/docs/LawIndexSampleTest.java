@@ -32,8 +32,8 @@ class LawIndexSampleTest {
         assertThat(index.unexplained()).isEmpty();
         assertThat(index.unknown()).isEmpty();
         assertThat(index.page()).contains("## 01 · Wire").contains("| **WIR-1** | What was sent arrives. "
-                + "| [WireProperties.arrives](../wire/src/test/java/wire/WireProperties.java) "
-                + "| [WireProperties.rejectsALossyWire](../wire/src/test/java/wire/WireProperties.java) |")
+                + "| [WireProperties.arrives](../../wire/src/test/java/wire/WireProperties.java) "
+                + "| [WireProperties.rejectsALossyWire](../../wire/src/test/java/wire/WireProperties.java) |")
                 .contains("does not arrive at `Wire.end`.");
     }
 
@@ -44,14 +44,16 @@ class LawIndexSampleTest {
 
                 ## Assumptions
 
-                See [a](../docs/01-wire.md#a), [b](#b), [c](plug/README.md) and [d](https://redis.io/#d).
+                See [a](../docs/01-wire.md#a), [b](#b), [c](plug/README.md)
+                and [d](https://redis.io/#d).
 
                 ## Try it
                 """);
         assertThat(index().page()).endsWith("""
                 ### Wire: assumptions
 
-                See [a](01-wire.md#a), [b](../wire/README.md#b), [c](../wire/plug/README.md) and [d](https://redis.io/#d).
+                See [a](../01-wire.md#a), [b](../../wire/README.md#b), [c](../../wire/plug/README.md)
+                and [d](https://redis.io/#d).
                 """);
     }
 

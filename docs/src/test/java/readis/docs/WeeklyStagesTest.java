@@ -73,7 +73,7 @@ class WeeklyStagesTest {
         found("book --program (\\d\\d)", section(syllabus)).forEach(start ->
                 chapters.stream().takeWhile(page -> !page.getFileName().toString().startsWith(start)).forEach(pages::add));
         weeks(syllabus).headMap(Math.max(1, week), true).values().stream().flatMap(row -> found("]\\(([^)#]+)\\)", row))
-                .map(SYLLABUSES::resolveSibling).filter(chapters::contains).forEach(pages::add);
+                .map(SYLLABUSES::resolveSibling).map(Path::normalize).filter(chapters::contains).forEach(pages::add);
 
         List<String> done = weeks(syllabus).headMap(week, true).values().stream().flatMap(WeeklyStagesTest::workIn).toList();
         List<YourTurnTask> tasks = YourTurnTask.all().stream().filter(task -> done.contains(task.id())).toList();

@@ -21,7 +21,8 @@ class LossTableTest {
 
     private static final Path PAGE = Path.of("../../docs/reference/what-can-be-lost.md");
     private static final Path SCRIPTS = Path.of("scripts/loss");
-    private static final Pattern LINK = Pattern.compile("\\(\\.\\./testing/simulation/scripts/loss/([a-z-]+\\.txt)\\) \\|$");
+    private static final Pattern LINK =
+            Pattern.compile("\\(\\.\\./\\.\\./testing/simulation/scripts/loss/([a-z-]+\\.txt)\\) \\|$");
     private static final int HEADER_LINES = 2;
 
     private static List<String> scriptsOfTheRows() throws IOException {
