@@ -125,17 +125,42 @@ class StartAdviceTest {
         assertServes(launcherAdvice(FreePorts.next()).getFirst());
     }
 
+    @Test
+    void theLauncherEndsWithAnotherFolderIfNothingIsSavedAndOtherwiseWithTheWarning() throws IOException {
+        EmbeddedServer first = start("--appendonly no");
+        assertThat(lastLineOfLauncher("--appendonly no")).containsSubsequence("--dir", "--dbfilename");
+
+        first.ask("SAVE");
+        assertThat(lastLineOfLauncher("--appendonly no")).containsSubsequence("warning", "--dbfilename");
+    }
+
+    @Test
+    void theLauncherDoesNotChooseBetweenTwoFiles() throws IOException {
+        int port = FreePorts.next();
+        write("--dbfilename dump-%s.rdb".formatted(port), "old");
+
+        assertThat(lastLineOfLauncher("--port " + port)).endsWith("the server did not start, see above");
+    }
+
+    private String lastLineOfLauncher(String options) throws IOException {
+        return explain(String.join("\n", refusal(options)), 0).getLast();
+    }
+
     /// The arguments of each command that `./readis --port PORT` prints when its server does not start.
     private List<String> launcherAdvice(int port) throws IOException {
+        return explain(runServer(port).output(), port).stream().filter(line -> line.contains("./readis "))
+                .map(line -> after("./readis ", line)).toList();
+    }
+
+    private static List<String> explain(String serverOutput, int port) throws IOException {
         String script = """
                 readis=./readis output=$1 wanted_port=$2
                 . ../packaging/programs.sh
                 explain_failed_start --port "$2"
                 """;
-        Processes.Exit launcher = Processes.run(new ProcessBuilder("sh", "-euc", script, "sh", runServer(port).output(),
+        Processes.Exit launcher = Processes.run(new ProcessBuilder("sh", "-euc", script, "sh", serverOutput,
                 String.valueOf(port)).redirectErrorStream(true));
-        return launcher.output().lines().filter(line -> line.contains("./readis "))
-                .map(line -> after("./readis ", line)).toList();
+        return launcher.output().lines().toList();
     }
 
     private Processes.Exit runServer(int port) throws IOException {
