@@ -231,7 +231,7 @@ class StartChecksTest {
         servers.start(0, AOF);
         servers.call(0, "SET order paid");
 
-        assertThat(refusal(1, AOF)).contains("will be empty").doesNotContain("--dir");
+        assertThat(refusal(1, AOF)).containsSubsequence("If this server needs no data", "--dir", "will be empty");
     }
 
     @Test

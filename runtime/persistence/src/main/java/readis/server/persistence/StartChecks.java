@@ -83,7 +83,8 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         claim.changeToOwnFile("A snapshot in this folder is named after this port");
     }
 
-    /// Not permanent: a retry succeeds once the other server has stopped.
+    /// Not permanent: a retry succeeds once the other server has stopped. The launcher reads this text
+    /// (`explain_failed_start` in `packaging/programs.sh`).
     private void refuseToShare(Path file, boolean isReplica) {
         String reason = """
                 Can't start: another server writes %s.
@@ -104,7 +105,10 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
             return "The simplest fix is a folder for each server: create one, and name it with --dir.\n";
         }
         if (!hasSnapshot) {
-            return "With files of its own, this server will be empty, and its replicas will copy that.\n";
+            return """
+                    If this server needs no data from that AOF, create a folder for it, and name it with --dir.
+                    With files of its own, this server will be empty, and its replicas will copy that.
+                    """;
         }
         if (!claim.isTakenByAnother()) {
             return "With an AOF of its own, this server will have only the data in %s.\n".formatted(saves.file());
