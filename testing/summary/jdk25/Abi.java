@@ -32,8 +32,9 @@ public final class Abi implements UnaryOperator<byte[]> {
                     builder.transformMethod(method, MethodTransform.dropping(CodeModel.class::isInstance));
             // These two also list classes that only a body declares or uses. Each member class has its own entry.
             case NestMembersAttribute _ -> { }
-            case InnerClassesAttribute nested -> builder.with(InnerClassesAttribute.of(
-                    nested.classes().stream().filter(entry -> entry.innerClass().equals(model.thisClass())).toList()));
+            case InnerClassesAttribute nested -> nested.classes().stream()
+                    .filter(entry -> entry.innerClass().equals(model.thisClass()))
+                    .forEach(entry -> builder.with(InnerClassesAttribute.of(entry)));
             default -> builder.with(element);
         }
     }
