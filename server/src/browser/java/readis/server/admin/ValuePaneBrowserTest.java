@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.server.admin.BrowserHarness.WIDE;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -152,6 +153,25 @@ class ValuePaneBrowserTest {
         assertThat(page.locator("#key-problem")).containsText("changed while it was read");
         page.unrouteAll();
         assertThat(page.locator("#key-problem")).isEmpty();
+    }
+
+    /// The write lasts only while the second page is read, so a repetition of the first page cannot show it.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RPUSH k #  | LMOVE k k LEFT RIGHT | LMOVE k k RIGHT LEFT
+            ZADD k # # | ZADD k 5000 500      | ZADD k 500 500
+            """)
+    void itemsThatShiftAndShiftBackBetweenPagesAreMarked(String command, String write, String undo) {
+        add(1200, i -> command.replace("#", String.valueOf(i)));
+        showAll();
+        page.route(LATER_PAGE, route -> {
+            pages.call(write);
+            APIResponse shifted = route.fetch();
+            pages.call(undo);
+            page.route("**/info", _ -> { });
+            route.fulfill(new Route.FulfillOptions().setResponse(shifted));
+        });
+        assertThat(page.locator("#key-problem")).containsText("changed while it was read");
     }
 
     /// A quote takes six bytes in a response, so only the last *Show more* needs two requests.

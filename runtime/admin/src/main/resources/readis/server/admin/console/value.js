@@ -167,16 +167,18 @@ async function read({name, database, scale, itemBytes, lastExtended, shown}) {
     const isExtended = value[part].length <= lastExtended || characters < MAX_EXTENDED;
     const size = part === 'text' ? bytesLeft(Number(value.cursor)) : isExtended ? itemBytes : '';
     const next = await readPage(`&bytes=${size}&cursor=${escaped(value.cursor)}`);
+    value.isTorn ||= !agree(next, value) || next.before !== value.after;
     if (next.type !== value.type) {
       break;
     }
     value[part] = value[part].concat(next[part]);
     value.cursor = next.cursor;
+    value.after = next.after;
     value.extended += isExtended ? next[part].length : 0;
     characters += JSON.stringify(next[part]).length;
   }
   const isMiscounted = part === 'items' && value.cursor === '0' && value.items.length !== value.length;
-  return {...value, isTorn: isMiscounted || await hasChanged(pages.slice(0, -1))};
+  return {...value, isTorn: value.isTorn || isMiscounted || await hasChanged(pages.slice(0, -1))};
 }
 
 // Reads these pages again. If they are the same before and after a value's last page, they held together with it.
