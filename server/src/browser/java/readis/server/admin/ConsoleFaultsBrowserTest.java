@@ -180,6 +180,16 @@ class ConsoleFaultsBrowserTest {
         assertThat(page.locator("#memory").getByText("One sampled stream key")).hasCount(notes);
     }
 
+    /// Strings have all the memory with or without these keys.
+    @Test
+    void severalLargeKeysGetOneNoteThatSaysWhatTheLargestTakes() {
+        pages.call("DEBUG POPULATE 5000");
+        KeyPages.items(KeyPages.items(pages.call("SCAN 0")).getLast()).stream().limit(2)
+                .forEach(early -> pages.call("SET " + Excerpt.bytes(early) + " " + "x".repeat(2 << 20)));
+        open("overview");
+        assertThat(page.locator("#memory").getByText("One sampled")).containsText(Pattern.compile("takes 4\\d %"));
+    }
+
     @Test
     void pastedLinesAreNeverJoined() {
         open("command");

@@ -127,11 +127,11 @@ export async function drawMemory(info) {
   } while (cursor !== '0' && ++steps < SAMPLE / SAMPLE_STEP);
   const of = cursor === '0' ? amount(seen, 'key') : `A sample of ${count(seen)}${all ? ` of ${count(all)}` : ''} keys`;
   const source = `${of} in database ${database}`;
-  showTypes(types, seen, source, cursor === '0' ? [] : largest);
+  showTypes(types, seen, source, cursor === '0' ? null : largest[0]);
   showLargest(largest, database, source);
 }
 
-// `largest` is empty if the sample is the whole database.
+// `largest` is the sample's largest key, or null if the sample is the whole database.
 function showTypes(types, seen, source, largest) {
   const order = Object.entries(types).sort((a, b) => b[1].bytes - a[1].bytes);
   const sum = order.reduce((total, [, {bytes}]) => total + bytes, 0);
@@ -140,8 +140,8 @@ function showTypes(types, seen, source, largest) {
       element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / (sum || 1)).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
-    largest.filter(key => key.bytes > DECISIVE_SHARE * sum).map(key => element('p', {class: 'note'},
-      `One sampled ${key.type} key of ${bytes(key.bytes)} decides that type's share, which may not hold for the database.`)),
+    largest?.bytes > DECISIVE_SHARE * sum ? element('p', {class: 'note'}, `One sampled ${largest.type} key takes `
+      + `${count(100 * largest.bytes / sum)} % of the sample's memory, so the whole database may differ.`) : [],
     element('p', {class: 'note'}, `${source}${before ? memoryUse(before) : ''}. As of ${clock()}.`));
 }
 
