@@ -131,7 +131,7 @@ class WholeBookBrowserTest extends BrowserSuite {
     @CsvSource({"save data to disk, 07-persistence.html", "what if the master crashes, 08-replication",
         "set a password, 10-security.html", "run several commands all at once, 04-transactions.html",
         "several commands at once, 04-transactions.html", "key timeout, 03-expiration.html",
-        "many servers share keys, 09-cluster.html"})
+        "many servers share keys, 09-cluster.html", "list commands, 02-storage-collections.html"})
     void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
         assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("reference/glossary.html")).first().asString()
                 .startsWith(chapter);

@@ -148,7 +148,9 @@ function boostsBySubject(matches) {
 // Raises all the sections of the pages that are about the query, and on any page a section whose heading is the query.
 function favorSubject(matches, terms, phrase) {
   const byQuestion = boostsByQuestion(matches, terms);
-  const boosts = byQuestion.size > 0 ? byQuestion : boostsBySubject(matches);
+  // Two words, such as "list commands", are often in a question by chance, so they do not rule out other subjects.
+  const isAsked = byQuestion.size > 0 && terms.length > 2;
+  const boosts = isAsked ? byQuestion : new Map([...boostsBySubject(matches), ...byQuestion]);
   const factorOf = ({ subject, title }) => Math.max(title === phrase ? SUBJECT_BOOST : 1, boosts.get(subject) ?? 1);
   return matches.map(({ section, score }) => ({ section, score: score * factorOf(section) }));
 }
