@@ -1,8 +1,10 @@
 package readis.cluster;
 
+import static readis.protocol.command.CommandFlag.PUBSUB;
 import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.util.List;
+import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -22,6 +24,8 @@ final class RequestedSlot {
     private boolean isCrossSlot;
     private boolean hasSeveral;
     private boolean isWrite;
+    private boolean hasKey;
+    private Optional<Command> channelCommand = Optional.empty();
     private int present;
     private int missing;
 
@@ -33,18 +37,25 @@ final class RequestedSlot {
     void add(Command command, Request request) {
         isWrite |= command.flags(request).contains(WRITE);
         if (command.onlyKey() > 0) {
-            add(request.word(command.onlyKey()), command.keys().getFirst(), request);
+            add(request.word(command.onlyKey()), command.keys().getFirst(), command, request);
             return;
         }
         for (KeySpec keys : command.keys()) {
-            keys.positions(request).orElse(List.of()).forEach(position -> add(request.word(position), keys, request));
+            for (int position : keys.positions(request).orElse(List.of())) {
+                add(request.word(position), keys, command, request);
+            }
         }
     }
 
     /// A shard channel has a slot but is never missing. `isNoKeyIn` is evaluated last because it may scan all options.
-    private void add(Bytes key, KeySpec keys, Request request) {
+    private void add(Bytes key, KeySpec keys, Command command, Request request) {
         if (key.isEmpty() && !keys.isNoKey() && keys.isNoKeyIn(request)) {
             return;
+        }
+        if (command.has(PUBSUB)) {
+            channelCommand = Optional.of(command);
+        } else {
+            hasKey = true;
         }
         int own = HashSlot.of(key);
         if (slot == NONE) {
@@ -70,6 +81,15 @@ final class RequestedSlot {
     /// Whether the keys belong to more than one slot.
     boolean isCrossSlot() {
         return isCrossSlot;
+    }
+
+    boolean hasChannel() {
+        return channelCommand.isPresent();
+    }
+
+    /// A command that names a shard channel, if no command names a key or writes.
+    Optional<Command> commandIfOnlyChannels() {
+        return hasKey || isWrite ? Optional.empty() : channelCommand;
     }
 
     boolean hasPresent() {

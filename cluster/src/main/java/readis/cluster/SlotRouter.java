@@ -37,7 +37,8 @@ final class SlotRouter {
         map = cluster.map();
     }
 
-    /// Routes a request. EXEC is routed by the keys of all queued commands.
+    /// Routes a request. EXEC is routed by the keys of all queued commands. If those are only shard channels, it is routed
+    /// like one of those commands.
     Route route(Session session, Command command, Request request) {
         RequestedSlot keys = new RequestedSlot(cluster);
         if (command.fullName().equals("exec")) {
@@ -56,19 +57,19 @@ final class SlotRouter {
         if (keys.isCrossSlot()) {
             return Route.refused(slot, RoutingError.CROSS_SLOT);
         }
-        Optional<RoutingError> down = cluster.health().isUp() ? Optional.empty() : whileDown(command, request);
+        Optional<RoutingError> down = cluster.health().isUp() ? Optional.empty() : whileDown(keys);
         return down.isPresent() ? Route.refused(slot, down.get())
-                : choose(owner.get(), ClusterClient.of(session), command, keys);
+                : choose(owner.get(), ClusterClient.of(session), keys.commandIfOnlyChannels().orElse(command), keys);
     }
 
-    private Optional<RoutingError> whileDown(Command command, Request request) {
-        if (command.has(CommandFlag.PUBSUB)) {
-            return cluster.settings().allowPubSubWhenDown().value() ? Optional.empty() : Optional.of(RoutingError.DOWN);
-        }
-        if (!cluster.settings().allowReadsWhenDown().value()) {
+    private Optional<RoutingError> whileDown(RequestedSlot keys) {
+        if (keys.hasChannel() && !cluster.settings().allowPubSubWhenDown().value()) {
             return Optional.of(RoutingError.DOWN);
         }
-        return command.flags(request).contains(CommandFlag.WRITE) ? Optional.of(RoutingError.READ_ONLY) : Optional.empty();
+        if (keys.commandIfOnlyChannels().isEmpty() && !cluster.settings().allowReadsWhenDown().value()) {
+            return Optional.of(RoutingError.DOWN);
+        }
+        return keys.isWrite() ? Optional.of(RoutingError.READ_ONLY) : Optional.empty();
     }
 
     /// Routes a request whose keys all belong to one slot, which `owner` owns.

@@ -157,6 +157,13 @@ class ClusterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("CLU-16")
+    void aChannelLetsATransactionReadKeys() {
+        PlantedBug.in(RequestedSlot.class).replace("hasKey || isWrite", "isWrite")
+                .assertCaughtBy(ChannelTransactionProperties.class, "aReplicaServesATransactionIfItServesEachCommand");
+    }
+
+    @Test
     @Rejects("CLU-17")
     void theReplicaDoesNotCatchUp() {
         PlantedBug.in(ManualFailover.class).replace("&& masterOffset == cluster.host().offset()", "")
