@@ -49,12 +49,14 @@ final class Builds {
         }
     }
 
-    /// Maven keeps the console as its input. Without a console, it would not get Ctrl-C.
+    /// Maven keeps the console as its input, or it would not get Ctrl-C. Any other input is meant for the program.
     private static boolean runMaven(Program program, List<String> options, Path log)
             throws IOException, InterruptedException {
         Files.deleteIfExists(ProgressLine.FILE);
         Process maven = Maven.command(Jvm.words(options, "-pl", program.module, "-am", program.goals))
+                .redirectInput(System.console() == null ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.INHERIT)
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        maven.getOutputStream().close();
         ProgressLine.showUntilExit(maven, program);
         return maven.waitFor() == 0;
     }
