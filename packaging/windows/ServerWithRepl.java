@@ -10,6 +10,8 @@ final class ServerWithRepl {
     private static final Pattern RUNNING = Pattern.compile("A server is already running on port (\\d+)\\.");
     /// Follows the last line.
     private static final String ENDED = "";
+    /// The exit status of a refusal that a retry cannot cure.
+    private static final int REFUSED = 78;
 
     private ServerWithRepl() {
     }
@@ -24,7 +26,8 @@ final class ServerWithRepl {
         String first = reports.take();
         if (!first.startsWith(READY)) {
             System.err.print(RUNNING.matcher(Files.readString(log)).replaceAll("$0 To connect to it: ./readis cli -p $1"));
-            throw new IllegalStateException("the server did not start, see above");
+            Launcher.say("the server did not start, see above");
+            return server.waitFor() == REFUSED ? REFUSED : 1;
         }
         String port = first.substring(READY.length());
         Launcher.say("serving on port %s until you leave; log: %s".formatted(port, log));

@@ -45,6 +45,7 @@ public final class InMemoryServer {
     private final LosingDisk disk;
     private final String ip;
     private final Machine machine;
+    private final Server server;
     private final ServerInspector inspector;
     private final SeededWorker worker;
     private final ServerLoop loop;
@@ -65,7 +66,7 @@ public final class InMemoryServer {
         this.world = world;
         host = world.network().host(ip);
         worker = new SeededWorker(random, world, machine);
-        Server server = world.construct(
+        server = world.construct(
                 new Environment(new SkewedClock(world, machine), random, host, machine.mount(disk), worker, metrics), mode);
         inspector = new ServerInspector(server);
         machine.starting(this);
@@ -180,6 +181,14 @@ public final class InMemoryServer {
 
     public ServerInspector inspector() {
         return inspector;
+    }
+
+    Server server() {
+        return server;
+    }
+
+    ServerLoop loop() {
+        return loop;
     }
 
     String ip() {

@@ -64,33 +64,9 @@ class HalfDoneChangeTest {
         String log = endHalfway(List.of(), "SET saved 1", "SAVE", "SET unsaved 1");
 
         assertThat(log).contains("rescue file " + file("dump.rdb.rescue") + " ");
-        assertThat(dataOf("dump.rdb")).containsOnlyKeys("0:saved");
         assertThat(dataOf("dump.rdb.rescue")).containsOnlyKeys("0:saved", "0:unsaved", "0:half");
-    }
-
-    @Test
-    void threeRescueFilesAreKeptAndEachStartNamesAll() {
-        endHalfway(List.of(), "SET first 1");
-        endHalfway(List.of(), "SET second 1");
-        endHalfway(List.of(), "SET third 1");
-
-        assertThat(dataOf("dump.rdb.rescue")).containsKey("0:first");
-        assertThat(dataOf("dump.rdb.rescue.2")).containsKey("0:second");
-        assertThat(dataOf("dump.rdb.rescue.3")).containsKey("0:third");
-        assertThat(logOf(() -> SteppedServer.on(disk, "dbfilename dump.rdb.rescue.2")))
-                .contains(file("dump.rdb.rescue") + " ", file("dump.rdb.rescue.3") + " ").doesNotContain("rescue.2 has");
-    }
-
-    @Test
-    void eachLaterExitReplacesTheThirdRescueFile() {
-        for (int exit = 1; exit <= 5; exit++) {
-            endHalfway(List.of(), "SET exit " + exit);
-        }
-
-        assertThat(disk.list(LosingDisk.root())).filteredOn(name -> name.contains("rescue")).hasSize(3);
-        assertThat(dataOf("dump.rdb.rescue")).containsEntry("0:exit", "1");
-        assertThat(dataOf("dump.rdb.rescue.2")).containsEntry("0:exit", "2");
-        assertThat(dataOf("dump.rdb.rescue.3")).containsEntry("0:exit", "5");
+        disk.delete(file("dump.rdb.rescue"));
+        assertThat(dataOf("dump.rdb")).containsOnlyKeys("0:saved");
     }
 
     @ParameterizedTest

@@ -75,6 +75,19 @@ class StartAdviceTest {
         assertThat(start("--appendonly no").ask("GET", "k")).isEqualTo(Reply.bulk("old"));
     }
 
+    /// The rescue file is a snapshot that was saved no earlier. A second run of the command must do no harm.
+    @ParameterizedTest
+    @CsvSource({"1, rescued", "2, saved"})
+    void aRescueFileCanBeUsedOrMovedAway(int line, String value) throws IOException {
+        write("--appendonly yes", "saved");
+        write("--dbfilename dump.rdb.rescue", "rescued");
+
+        String command = after("start again: ", refusal("--appendonly yes").get(line));
+        runShell(command + "; ! { " + command + "; } 2>/dev/null");
+
+        assertThat(start("--appendonly yes").ask("GET", "k")).isEqualTo(Reply.bulk(value));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--appendonly no", "--appendonly yes", "--appendonly yes --replicaof 127.0.0.1 0"})
     void aSecondServerGetsFilesOfItsOwn(String options) throws IOException {

@@ -92,6 +92,12 @@ public interface Disk {
         return false;
     }
 
+    /// Whether any server has [claimed][#claim] `file`, even one that has exited. The default suits a disk that only servers
+    /// write.
+    default boolean wasEverClaimed(Path file) {
+        return true;
+    }
+
     /// Whether [#rename] can replace a file that is open, as a locked one is.
     default boolean replacesOpenFiles() {
         return true;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /// Implements [claims][Disk#claim] by locking an empty `FILE.lock`, because a save replaces the file itself. Only the lock
-/// counts, not that the lock file exists.
+/// keeps a server out. The lock file is never deleted, so it shows that a server [has used][Disk#wasEverClaimed] the name.
 ///
 /// An exclusive lock needs permission to write. So a server that finds another user's lock file takes a shared lock on it,
 /// which keeps that user's servers out, and the exclusive one on `FILE.lock.lock`.
@@ -94,7 +94,7 @@ final class LockFiles {
         }
     }
 
-    private static Path lockFileOf(Path file) {
+    static Path lockFileOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".lock");
     }
 

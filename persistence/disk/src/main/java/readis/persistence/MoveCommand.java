@@ -1,11 +1,12 @@
 package readis.persistence;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import readis.protocol.OperatingSystem;
 
-/// The shell commands with which a refused start advises the user to set files aside, or to copy one. On Windows they call
+/// The shell commands with which a refused start advises the user to move or copy files. On Windows they call
 /// PowerShell, so that the same line works there and in `cmd.exe`.
 public final class MoveCommand {
 
@@ -17,6 +18,16 @@ public final class MoveCommand {
     /// @param now in Unix milliseconds; it makes the new names unique, so that nothing is overwritten
     public static String aside(List<Path> files, long now) {
         return line(files.stream().map(file -> command("mv", file, file + "." + now)).collect(Collectors.joining("; ")));
+    }
+
+    /// One line that keeps a copy of `source`, sets `replaced` [aside][#aside], and renames `source` to `target`. It stops
+    /// at the first failure, so a full disk or a second run leaves the files in place.
+    public static String install(Path source, Path target, List<Path> replaced, long now) {
+        List<String> commands = new ArrayList<>();
+        commands.add(command("cp", source, source + "." + now));
+        replaced.forEach(file -> commands.add(command("mv", file, file + "." + now)));
+        commands.add(command("mv", source, target.toString()));
+        return line(String.join(OperatingSystem.IS_WINDOWS ? " -ErrorAction Stop; " : " && ", commands));
     }
 
     public static String copy(Path from, Path to) {

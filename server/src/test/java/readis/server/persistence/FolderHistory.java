@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 
 /// Runs each step of a history in one folder and in the oracle, which has a folder per server, and compares the keys.
+/// It also checks that no server loads or replaces a backup.
 ///
 /// The law has two exceptions: a server that starts while no other holds `dump.rdb` takes that file over, and a start may be
 /// refused. After a takeover or a copy, the comparison also allows for a resync that is partial only in the shared folder;
@@ -27,12 +29,16 @@ final class FolderHistory {
     static final List<Integer> SERVERS = List.of(0, 1, 2);
 
     private static final String NO_SAVE_POINTS = "save \"\"";
+    private static final Bytes BACKUP = snapshotOf("SET backup v");
     private static final Set<Action> NEW_LINKS = Set.of(Action.PROMOTE, Action.FOLLOW, Action.FAILOVER,
             Action.START_AS_MASTER, Action.START_AS_REPLICA);
 
     enum Files { SNAPSHOT, NONE, AOF, BOTH }
 
-    enum Action { WRITE, SAVE, STOP, CRASH, PROMOTE, FOLLOW, FAILOVER, START_AS_MASTER, START_AS_REPLICA, SWITCH_SAVE }
+    /// BACK_UP puts a user's file into the shared folder, under a name that the server's own file could have.
+    enum Action {
+        WRITE, SAVE, STOP, CRASH, PROMOTE, FOLLOW, FAILOVER, START_AS_MASTER, START_AS_REPLICA, SWITCH_SAVE, BACK_UP
+    }
 
     /// A start first stops the server, if it is running.
     ///
@@ -66,6 +72,7 @@ final class FolderHistory {
     private final Set<Integer> savedInShared = new HashSet<>();
     /// Whether a server has started from another's snapshot, by a takeover or by the advice to copy it.
     private boolean hasInherited;
+    private final Set<Path> backups = new HashSet<>();
     private int writes;
     private boolean wasRefused;
 
@@ -98,6 +105,13 @@ final class FolderHistory {
         return files == Files.AOF || files == Files.BOTH;
     }
 
+    private static Bytes snapshotOf(String write) {
+        FolderServers servers = new FolderServers(false);
+        servers.start(0);
+        servers.call(0, write, "SAVE");
+        return servers.folder(0).files().contents().get(SNAPSHOT);
+    }
+
     boolean wasRefused() {
         return wasRefused;
     }
@@ -118,6 +132,7 @@ final class FolderHistory {
             case FAILOVER -> call(server, "FAILOVER TO %s TIMEOUT 2000".formatted(address(step.master())));
             case START_AS_MASTER -> start(server, List.of());
             case START_AS_REPLICA -> start(server, List.of("replicaof " + address(step.master())));
+            case BACK_UP -> backUp(server);
             case SWITCH_SAVE -> {
                 if (!settings.get(server).remove(NO_SAVE_POINTS)) {
                     settings.get(server).add(NO_SAVE_POINTS);
@@ -132,7 +147,22 @@ final class FolderHistory {
         dispossessed.forEach(former -> oracle.folder(former).files().delete(SNAPSHOT));
         dispossessed.clear();
         SERVERS.stream().filter(shared::isRunning).forEach(running -> assertThat(shared.keys(running))
-                .as("the keys of server %s after %s", running, step).containsAll(oracle.keys(running)));
+                .as("the keys of server %s after %s", running, step).containsAll(oracle.keys(running))
+                .doesNotContain("0:backup"));
+        backups.forEach(file -> assertThat(shared.folder(0).files().contents().get(file)).as("%s after %s", file, step)
+                .isEqualTo(BACKUP));
+    }
+
+    /// Takes the first name that has neither a file nor a lock file, if there is one.
+    private void backUp(int server) {
+        SharedDisk folder = shared.folder(server);
+        Optional<Path> free = Stream.of("", "-2").map(number -> "dump-700%s%s.rdb".formatted(server, number))
+                .map(SNAPSHOT::resolveSibling).filter(file -> !folder.files().exists(file) && !folder.hasLockFile(file))
+                .findFirst();
+        free.ifPresent(file -> {
+            folder.files().put(file, BACKUP.toArray());
+            backups.add(file);
+        });
     }
 
     /// Ends all servers by `ending`. Then each one alone shows what its files hold.

@@ -34,6 +34,11 @@ class FolderHistoryTest {
     }
 
     @Test
+    void aBackupTakesTheNameThatAnUnsyncedReplicaHasChosen() {
+        check(SNAPSHOTS, "0: START_AS_MASTER, 1: START_AS_REPLICA 2, 1: BACK_UP, 1: SAVE, 1: FOLLOW 0");
+    }
+
+    @Test
     void aChainDoesNotResumeFromTheSnapshotOfARunningServer() {
         check(SNAPSHOTS, """
                 0: START_AS_REPLICA 3, 2: START_AS_REPLICA 0, 2: FOLLOW 1, 0: WRITE, 1: START_AS_REPLICA 3""");

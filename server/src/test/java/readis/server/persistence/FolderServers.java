@@ -18,6 +18,7 @@ import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
+import readis.server.HeapFailure;
 import readis.server.InMemoryServer;
 import readis.server.InMemoryServers;
 import readis.server.Machine;
@@ -31,7 +32,7 @@ final class FolderServers {
 
     private static final int FIRST_PORT = 7000;
     private static final Pattern FILE_COMMAND = Pattern.compile("(mv|cp) [^']*'([^']*)' [^']*'([^']*)'");
-    private static final Pattern OPTION = Pattern.compile("--(\\w+ (no one|\\S+))");
+    private static final Pattern OPTION = Pattern.compile("--(\\w+ (no one|[^\\s,]+))");
     /// A PING, or a GETACK at shutdown, moves the replication offset. Timing would then decide whether a resync is partial.
     private static final List<String> COMMON_SETTINGS = List.of("appendfsync always", "repl-ping-replica-period 3600",
             "repl-timeout 7200", "shutdown-timeout 0");
@@ -103,9 +104,14 @@ final class FolderServers {
             }
             String advice = refusal.get().replaceFirst("(?s)To continue without.*", "");
             runFileCommands(server, advice);
-            OPTION.matcher(advice).results().forEach(option -> advised.add(option.group(1)));
+            advised.addAll(options(advice));
         }
         throw new AssertionError("The advice does not start server %s: %s".formatted(server, advised));
+    }
+
+    /// The options in `advice`, as lines of a configuration.
+    static List<String> options(String advice) {
+        return OPTION.matcher(advice).results().map(option -> option.group(1)).toList();
     }
 
     /// Runs each `mv` and `cp` in `advice`, on a file or a folder.
@@ -172,6 +178,17 @@ final class FolderServers {
     void crash(int server) {
         running.remove(server).kill();
         folder(server).exited(server);
+    }
+
+    /// Ends the server by a `write` that runs out of heap halfway.
+    void exitDuring(int server, String write) {
+        HeapFailure.during(running.get(server), write);
+        crash(server);
+    }
+
+    /// A snapshot contains the second in which it was saved. The clock is virtual.
+    void passASecond() {
+        world.runFor(Duration.ofSeconds(1));
     }
 
     /// Runs until no link has been about to change for three ticks, which is long enough for a scheduled save.

@@ -81,6 +81,27 @@ class PersistenceAdapterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("SRV-57")
+    void theRescueFileOfAnOwnFileIsMissed() {
+        PlantedBug.in(RescueChoice.class).replace("snapshots.addAll(claim.earlierOwnNames());", "")
+                .assertCaughtBy(RescueProperties.class, "noStartPassesOverARescueFile");
+    }
+
+    @Test
+    @Rejects("SRV-57")
+    void anExitReplacesARescueFile() {
+        PlantedBug.in(RescueFile.class).replace("files.disk().exists(file)", "file.equals(snapshot)")
+                .assertCaughtBy(RescueProperties.class, "noExitReplacesARescueFile");
+    }
+
+    @Test
+    @Rejects("SRV-58")
+    void aBackupCountsAsTheOwnFile() {
+        PlantedBug.in(SnapshotClaim.class).replace("disk.exists(file) && !isUsersFile(file)", "disk.exists(file)")
+                .assertCaughtBy(SharedFolderProperties.class, "noServerLoadsOrReplacesABackup");
+    }
+
+    @Test
     @Rejects("SRV-55")
     void aFailedSaveDoesNotPreventTheExit() {
         PlantedBug.in("Shutdown").replace("return persistence.save();", "return persistence.save() || true;")

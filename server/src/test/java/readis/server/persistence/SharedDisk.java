@@ -4,8 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import readis.persistence.CarelessDisk;
 import readis.persistence.Disk;
@@ -16,9 +18,15 @@ final class SharedDisk {
 
     private final LosingDisk files = new LosingDisk();
     private final Map<Path, Integer> claims = new HashMap<>();
+    private final Set<Path> everClaimed = new HashSet<>();
 
     LosingDisk files() {
         return files;
+    }
+
+    /// Whether a real folder would have a lock file beside `file`.
+    boolean hasLockFile(Path file) {
+        return everClaimed.contains(file);
     }
 
     /// Claims end with the process.
@@ -31,12 +39,18 @@ final class SharedDisk {
         return new CarelessDisk(files) {
             @Override
             public Optional<Closeable> claim(Path file) {
+                everClaimed.add(file);
                 return claims.putIfAbsent(file, server) == null ? Optional.of(() -> claims.remove(file)) : Optional.empty();
             }
 
             @Override
             public boolean isClaimed(Path file) {
                 return claims.containsKey(file);
+            }
+
+            @Override
+            public boolean wasEverClaimed(Path file) {
+                return hasLockFile(file);
             }
 
             @Override

@@ -44,6 +44,16 @@ class SharedFolderProperties {
         oneFolderServesEveryWriteOfAFolderEach(files, steps);
     }
 
+    /// The backups are there before any server has claimed a name.
+    @Property(tries = 10)
+    @Law("SRV-58")
+    void noServerLoadsOrReplacesABackup(@ForAll("files") List<Files> files, @ForAll("history") List<Step> steps) {
+        FolderHistory history = new FolderHistory(files);
+        SERVERS.forEach(server -> history.run(new Step(server, Action.BACK_UP, 0)));
+        steps.forEach(history::run);
+        history.restartEachAlone(Action.STOP);
+    }
+
     /// Refusing every start would satisfy the other property.
     @Property(tries = 10)
     @Law("SRV-56")

@@ -5,6 +5,7 @@ import static readis.server.persistence.FolderServers.ELSEWHERE;
 import static readis.server.persistence.FolderServers.SNAPSHOT;
 import static readis.server.persistence.FolderServers.address;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -259,7 +260,30 @@ class StartChecksTest {
     }
 
     @Test
-    void aBackupNamedAfterThePortIsNotCalledTheServersData() {
+    void anOwnFileIsFoundAgainWhenTheBackupsThatHadItsNameHaveGone() {
+        List<Path> backups = List.of(SNAPSHOT.resolveSibling("dump-7001.rdb"), SNAPSHOT.resolveSibling("dump-7001-2.rdb"));
+        backups.forEach(backup -> files.put(backup, new byte[0]));
+        failOver();
+        servers.stop(1);
+        backups.forEach(files::delete);
+
+        assertThat(refusal(1)).contains("--dbfilename dump-7001-3.rdb");
+    }
+
+    @Test
+    void anUnsyncedReplicaReturnsToTheFileThatItHasSaved() {
+        servers.start(0);
+        servers.start(1, "replicaof " + address(2));
+        servers.stop(1);
+
+        servers.start(1, "replicaof " + address(2));
+        assertThat(servers.snapshotName(1)).isEqualTo("dump-7001.rdb");
+    }
+
+    @Test
+    void aBackupUnderANameThatHasALockIsNotCalledTheServersData() {
+        servers.start(0, "dbfilename dump-7000.rdb");
+        servers.crash(0);
         servers.start(0);
         servers.call(0, "SET old v", "SAVE", "RENAME old new");
         files.put(SNAPSHOT.resolveSibling("dump-7000.rdb"), files.contents().get(SNAPSHOT).toArray());

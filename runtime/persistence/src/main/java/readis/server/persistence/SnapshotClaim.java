@@ -20,16 +20,21 @@ import readis.persistence.snapshot.Saves;
 ///
 /// 1. **One file has one writer.** A server claims its snapshot before it writes new data to it: a master with save points
 ///    at its start, another master at its first save, and a replica once its master answers, or at a promotion.
-/// 2. **A replica claims nothing earlier,** so its master can always start after it. Until then, it has no data to save but
-///    what it has loaded from the snapshot or its AOF.
+/// 2. **A replica claims no shared file earlier,** so its master can always start after it. Until then, it has no data to
+///    save but what it has loaded from the snapshot or its AOF.
 /// 3. **A claim lasts until the server exits.** Only CONFIG SET moves it to another file.
 /// 4. **A server without a claim never replaces what another server has written since its start,** even if that one has
 ///    exited.
 /// 5. **An own file that a promoted server has saved has a mark,** the empty file `dump-PORT.rdb.master`, until that server
 ///    becomes a replica again. Its writes may exist nowhere else.
+/// 6. **A server claims its own file before it saves there.** So a file of that name with neither a claim nor a mark is the
+///    user's, and no server chooses it (SRV-58).
 ///
 /// Owned by the command thread.
 public final class SnapshotClaim {
+
+    /// Own files are looked for up to `dump-PORT-9.rdb`. A longer number is more likely the date of a backup.
+    private static final int SEARCHED_NAMES = 9;
 
     private final Disk disk;
     private final FileClaim claim;
@@ -114,10 +119,9 @@ public final class SnapshotClaim {
     }
 
     void beforeSave() {
-        if (isMaster) {
+        avoidOthers();
+        if (isMaster || usesOwnFile()) {
             choose();
-        } else {
-            avoidOthers();
         }
         if (isPromoted) {
             mark(true);
@@ -147,7 +151,7 @@ public final class SnapshotClaim {
     }
 
     /// Changes `dbfilename` if another server uses the snapshot, or any program has written it since this one started. Only
-    /// a claim makes the server leave its own file, because the next start would return to that one.
+    /// a claim, or a user's file in its place, makes the server leave its own file: the next start would return to that one.
     void avoidOthers() {
         Path file = saves.file();
         if (hasChosen || !saves.hasFileName()) {
@@ -155,7 +159,7 @@ public final class SnapshotClaim {
         }
         if (isTakenByAnother() || !usesOwnFile() && isNeededByAnother(file)) {
             changeToOwnFile("Another server uses " + file);
-        } else if (!usesOwnFile() && others.wasReplaced(file)) {
+        } else if (usesOwnFile() ? awaitsFirstSync && isUsersFile(file) : others.wasReplaced(file)) {
             changeToOwnFile(file + " has been replaced or created by another program");
         }
     }
@@ -209,13 +213,34 @@ public final class SnapshotClaim {
                 : Optional.of(ownFile(port.getAsInt())).filter(disk::exists);
     }
 
-    /// `dump-PORT.rdb` for `dump.rdb`. Servers at different addresses can have the same port; the second gets
-    /// `dump-PORT-2.rdb`.
+    /// The own file that a server on that port has saved, or else the first free name.
     Path ownFile(int serverPort) {
+        Optional<Path> saved = ownNames(serverPort).limit(SEARCHED_NAMES).filter(this::isAvailable)
+                .filter(file -> disk.exists(file) && !isUsersFile(file)).findFirst();
+        return saved.orElseGet(() -> ownNames(serverPort).filter(this::isAvailable).filter(file -> !disk.exists(file))
+                .findFirst().orElseThrow());
+    }
+
+    /// The names to which an earlier run may have changed, whether it has saved there or not.
+    List<Path> earlierOwnNames() {
+        return usesOwnFile() ? List.of()
+                : ownNames(port.getAsInt()).limit(SEARCHED_NAMES).filter(this::isAvailable).toList();
+    }
+
+    /// For `dump.rdb`: `dump-PORT.rdb`, `dump-PORT-2.rdb` and so on. The first may be a user's file, or that of a server
+    /// with the same port at another address.
+    private Stream<Path> ownNames(int serverPort) {
         String prefix = stem(serverPort) + "-" + serverPort;
         return Stream.iterate(1, number -> number + 1)
-                .map(number -> saves.file().resolveSibling(prefix + (number == 1 ? "" : "-" + number) + ".rdb"))
-                .filter(file -> !file.equals(saves.file()) && !claim.isTakenByAnother(file)).findFirst().orElseThrow();
+                .map(number -> saves.file().resolveSibling(prefix + (number == 1 ? "" : "-" + number) + ".rdb"));
+    }
+
+    private boolean isAvailable(Path file) {
+        return !file.equals(saves.file()) && !claim.isTakenByAnother(file);
+    }
+
+    private boolean isUsersFile(Path file) {
+        return disk.exists(file) && !disk.wasEverClaimed(file) && !isMarked(file);
     }
 
     /// `dump.rdb` for a server that uses its own file, and otherwise each `dump-PORT.rdb` in the folder.

@@ -2,12 +2,10 @@ package readis.server.persistence;
 
 import static readis.server.persistence.ServerPersistence.NOTICES;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.IntSupplier;
-import java.util.regex.Pattern;
 import readis.persistence.Disk;
 import readis.persistence.MoveCommand;
 import readis.persistence.UnrecoverableException;
@@ -27,6 +25,8 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
     ///
     /// @throws UnrecoverableException if the server must not start
     void beforeLoading(boolean isReplica) {
+        new RescueChoice(disk, saves, aof, claim, others.store(), port, clock).refusal(isReplica)
+                .ifPresent(StartChecks::refuse);
         boolean namesOwnFile = claim.usesOwnFile();
         claim.earlierOwnFile().ifPresent(own -> returnTo(own, isReplica));
         if (isAofTaken()) {
@@ -176,18 +176,8 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         }
     }
 
-    /// Servers with different values of `appendfilename` can share the folder, and then only this one's files may move.
     private String aofAside() {
-        String name = aof.manifestFile().getFileName().toString().replaceFirst("\\.manifest$", "");
-        String own = Pattern.quote(name) + "(\\.\\d+\\.(base|incr)\\.(aof|rdb)|\\.manifest(\\..*order|(\\.lock)+)?)?";
-        try {
-            List<String> names = disk.list(aofFolder());
-            return names.stream().allMatch(file -> file.matches(own)) ? aside(aofFolder())
-                    : MoveCommand.aside(names.stream().filter(file -> file.matches(own) && !file.endsWith(".lock")).sorted()
-                            .map(aofFolder()::resolve).toList(), clock.millis());
-        } catch (IOException unlisted) {
-            return "rename the files %s.* in %s".formatted(name, aofFolder());
-        }
+        return MoveCommand.aside(new AofFiles(disk, aof).movable(), clock.millis());
     }
 
     private Path aofFolder() {
