@@ -53,8 +53,9 @@ final class Builds {
     private static boolean runMaven(Program program, List<String> options, Path log)
             throws IOException, InterruptedException {
         Files.deleteIfExists(ProgressLine.FILE);
+        boolean isTerminal = System.console() != null && System.console().isTerminal();
         Process maven = Maven.command(Jvm.words(options, "-pl", program.module, "-am", program.goals))
-                .redirectInput(System.console() == null ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.INHERIT)
+                .redirectInput(isTerminal ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE)
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         maven.getOutputStream().close();
         ProgressLine.showUntilExit(maven, program);
