@@ -271,6 +271,18 @@ class StartChecksTest {
     }
 
     @Test
+    void anOwnFileIsFoundAfterManyNumberedBackups() {
+        files.put(SNAPSHOT.resolveSibling("dump-7001.rdb"), new byte[0]);
+        for (int number = 2; number <= 30; number++) {
+            files.put(SNAPSHOT.resolveSibling("dump-7001-%s.rdb".formatted(number)), new byte[0]);
+        }
+        failOver();
+        servers.stop(1);
+
+        assertThat(refusal(1)).contains("--dbfilename dump-7001-31.rdb");
+    }
+
+    @Test
     void anUnsyncedReplicaReturnsToTheFileThatItHasSaved() {
         servers.start(0);
         servers.start(1, "replicaof " + address(2));

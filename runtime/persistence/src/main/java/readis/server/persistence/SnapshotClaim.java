@@ -33,7 +33,7 @@ import readis.persistence.snapshot.Saves;
 /// Owned by the command thread.
 public final class SnapshotClaim {
 
-    /// Own files are looked for up to `dump-PORT-9.rdb`. A longer number is more likely the date of a backup.
+    /// How many names a search for own files tries, from the first free one. A far higher number is more likely a date.
     private static final int SEARCHED_NAMES = 9;
 
     private final Disk disk;
@@ -215,16 +215,20 @@ public final class SnapshotClaim {
 
     /// The own file that a server on that port has saved, or else the first free name.
     Path ownFile(int serverPort) {
-        Optional<Path> saved = ownNames(serverPort).limit(SEARCHED_NAMES).filter(this::isAvailable)
-                .filter(file -> disk.exists(file) && !isUsersFile(file)).findFirst();
+        Optional<Path> saved = searchedNames(serverPort).filter(file -> disk.exists(file) && !isUsersFile(file)).findFirst();
         return saved.orElseGet(() -> ownNames(serverPort).filter(this::isAvailable).filter(file -> !disk.exists(file))
                 .findFirst().orElseThrow());
     }
 
     /// The names to which an earlier run may have changed, whether it has saved there or not.
     List<Path> earlierOwnNames() {
-        return usesOwnFile() ? List.of()
-                : ownNames(port.getAsInt()).limit(SEARCHED_NAMES).filter(this::isAvailable).toList();
+        return usesOwnFile() ? List.of() : searchedNames(port.getAsInt()).toList();
+    }
+
+    /// Goes beyond the first free name, because the user may have deleted a backup that had it.
+    private Stream<Path> searchedNames(int serverPort) {
+        long existing = ownNames(serverPort).takeWhile(disk::exists).count();
+        return ownNames(serverPort).limit(existing + SEARCHED_NAMES).filter(this::isAvailable);
     }
 
     /// For `dump.rdb`: `dump-PORT.rdb`, `dump-PORT-2.rdb` and so on. The first may be a user's file, or that of a server
