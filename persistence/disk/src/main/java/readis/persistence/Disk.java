@@ -64,6 +64,11 @@ public interface Disk {
     /// In bytes.
     long size(Path file) throws IOException;
 
+    /// When the existing `file` was last written, in Unix milliseconds. The default suits a disk that keeps no times.
+    default long modifiedMillis(Path file) throws IOException {
+        return 0;
+    }
+
     /// The names of what is in `directory`.
     List<String> list(Path directory) throws IOException;
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
@@ -79,10 +80,15 @@ class RescueChoiceTest {
         assertThat(files.contents()).containsValue(rescued);
     }
 
-    @Test
-    void aNewerSnapshotIsKept() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewerSnapshotIsKept(boolean isOfTheSameSecond) {
         servers.start(0);
-        writeAndExit(0);
+        servers.call(0, "SET rescued v");
+        servers.exitDuring(0, "SET half v");
+        if (!isOfTheSameSecond) {
+            servers.passASecond();
+        }
         runDespiteTheRescueFile(() -> {
             servers.start(0);
             servers.call(0, "SET later v");
@@ -94,22 +100,33 @@ class RescueChoiceTest {
         assertThat(servers.keys(0)).containsExactly("0:later");
     }
 
-    /// An AOF from before the exit has an old base, and has only grown. A new one is closed, so its record is current.
+    /// An AOF from before the exit has an old base. A closed one has not grown since its record.
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aNewerAofIsKept(boolean isFromBeforeTheExit) {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aNewerAofIsKept(boolean isFromBeforeTheExit, boolean isClosed) {
         servers.start(0, isFromBeforeTheExit ? AOF : "appendonly no");
         servers.call(0, "CONFIG SET appendonly no");
         writeAndExit(0);
         runDespiteTheRescueFile(() -> {
             servers.start(0, AOF, "save \"\"");
-            servers.call(0, "SET later v", isFromBeforeTheExit ? "PING" : "CONFIG SET appendonly no");
+            servers.call(0, "SET later v", isClosed ? "CONFIG SET appendonly no" : "PING");
             servers.crash(0);
         });
 
         assertThat(List.of(refusal(0), refusal(0, AOF))).allMatch(text -> text.contains("appendonlydir is newer"));
         servers.startAsAdvised(0, List.of(AOF));
         assertThat(servers.keys(0)).containsExactly("0:later");
+    }
+
+    @Test
+    void aCopyDoesNotMakeOlderFilesNewer() {
+        servers.start(0, AOF);
+        servers.call(0, "SET old v", "CONFIG SET appendonly no", "SAVE");
+        servers.passASecond();
+        writeAndExit(0);
+        files.contents().keySet().stream().filter(file -> !file.equals(RESCUE)).forEach(servers.folder(0)::touch);
+
+        assertThat(refusal(0)).doesNotContain("is newer");
     }
 
     @Test

@@ -3,8 +3,10 @@ package readis.server.persistence;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,8 @@ final class SharedDisk {
     private final LosingDisk files = new LosingDisk();
     private final Map<Path, Integer> claims = new HashMap<>();
     private final Set<Path> everClaimed = new HashSet<>();
+    /// The files in the order in which they were put in place or opened for appending. An index stands for a file's time.
+    private final List<Path> written = new ArrayList<>();
 
     LosingDisk files() {
         return files;
@@ -27,6 +31,11 @@ final class SharedDisk {
     /// Whether a real folder would have a lock file beside `file`.
     boolean hasLockFile(Path file) {
         return everClaimed.contains(file);
+    }
+
+    /// Gives `file` the latest time, as a copy does.
+    void touch(Path file) {
+        written.add(file);
     }
 
     /// Claims end with the process.
@@ -54,8 +63,20 @@ final class SharedDisk {
             }
 
             @Override
+            public long modifiedMillis(Path file) {
+                return written.lastIndexOf(file);
+            }
+
+            @Override
+            public Output append(Path file) throws IOException {
+                touch(file);
+                return super.append(file);
+            }
+
+            @Override
             public void rename(Path from, Path to) throws IOException {
                 super.rename(from, to);
+                touch(to);
                 installed.accept(to);
             }
 

@@ -24,7 +24,16 @@ record AofFiles(Disk disk, AppendOnlyLog aof) {
 
     /// Its bases in the RDB format. There is at most one, unless a rewrite was interrupted.
     List<Path> rdbBases() {
-        return names().stream().filter(name -> name.matches(prefix() + "\\.\\d+\\.base\\.rdb")).map(folder()::resolve)
+        return numbered("base\\.rdb");
+    }
+
+    /// The files to which it appends commands.
+    List<Path> increments() {
+        return numbered("incr\\.aof");
+    }
+
+    private List<Path> numbered(String ending) {
+        return names().stream().filter(name -> name.matches(prefix() + "\\.\\d+\\." + ending)).map(folder()::resolve)
                 .toList();
     }
 

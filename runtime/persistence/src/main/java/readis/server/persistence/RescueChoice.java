@@ -119,13 +119,33 @@ record RescueChoice(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim cla
 
     /// The snapshot or the AOF, if it is known to have been written after the rescue file.
     private Optional<Path> newerFile(Path snapshot, Path rescue, boolean hasAof) {
-        long rescueTime = creationTime(rescue).orElse(Long.MAX_VALUE);
-        if (creationTime(snapshot).orElse(0) > rescueTime) {
+        if (wasSavedAfter(snapshot, rescue)) {
             return Optional.of(snapshot);
         }
-        boolean hasLaterBase = new AofFiles(disk, aof).rdbBases().stream()
-                .anyMatch(base -> creationTime(base).orElse(0) > rescueTime);
-        return hasAof && (hasLaterBase || hasAofGrown(snapshot)) ? aof.existingPath() : Optional.empty();
+        AofFiles files = new AofFiles(disk, aof);
+        boolean hasLaterBase = files.rdbBases().stream().anyMatch(base -> wasSavedAfter(base, rescue));
+        // An AOF that the snapshot has overtaken is not newer, whatever time a copy has given it.
+        boolean hasLaterCommands = isContinued(snapshot)
+                && files.increments().stream().anyMatch(increment -> wasModifiedAfter(increment, rescue));
+        return hasAof && (hasLaterBase || hasLaterCommands || hasAofGrown(snapshot)) ? aof.existingPath() : Optional.empty();
+    }
+
+    /// A copy changes the files' times, so those count only if the RDB headers do not decide.
+    private boolean wasSavedAfter(Path file, Path rescue) {
+        OptionalLong second = creationTime(file);
+        OptionalLong rescueSecond = creationTime(rescue);
+        if (second.isEmpty() || rescueSecond.isEmpty() || second.equals(rescueSecond)) {
+            return wasModifiedAfter(file, rescue);
+        }
+        return second.getAsLong() > rescueSecond.getAsLong();
+    }
+
+    private boolean wasModifiedAfter(Path file, Path rescue) {
+        try {
+            return disk.modifiedMillis(file) > disk.modifiedMillis(rescue);
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /// A server writes a rescue file only while it logs nothing, and it has recorded the AOF's size since it last did.
