@@ -50,6 +50,7 @@ final class Builds {
     }
 
     /// Maven keeps the console as its input, or it would not get Ctrl-C. Any other input is meant for the program.
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25, it is null again without a terminal.
     private static boolean runMaven(Program program, List<String> options, Path log)
             throws IOException, InterruptedException {
         Files.deleteIfExists(ProgressLine.FILE);
