@@ -85,20 +85,40 @@ class ConsoleFaultsBrowserTest {
         pages.call("RPUSH " + key + IntStream.range(0, count).mapToObj(i -> " item" + i).collect(Collectors.joining()));
     }
 
+    private void awaitBlocked() {
+        page.waitForCondition(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
+    }
+
+    /// Types the lines key by key, and checks that each stays in the field and is not sent while `waiting` waits.
+    private void typeInVain(String waiting, String... lines) {
+        long sent = commandsSent();
+        for (String line : lines) {
+            page.keyboard().type(line + "\n");
+            assertThat(page.locator(".entry").last()).hasText("Not sent while %s is waiting: %s".formatted(waiting, line));
+            assertThat(page.locator("#command-line")).hasValue(line);
+        }
+        assertThat(commandsSent()).isEqualTo(sent);
+    }
+
+    private long commandsSent() {
+        return browser.addresses().stream().filter(address -> address.endsWith("/command")).count();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"PING", "SELECT 5", "SELECT 99"})
-    void aLateReplyDoesNotChangeTheDatabase(String late) {
-        pages.call("SET user:8 kept");
+    @CsvSource({"PING, 3, [3]>", "SELECT 5, 3, [3]>", "SELECT 99, 3, [3]>", "SELECT 5, 0, >"})
+    void aLateReplyDoesNotChangeTheDatabaseOfACommandFromTheKeysPage(String late, String database, String prompt) {
+        pages.call("SELECT " + database);
+        pages.call("SET user:8 doomed");
         open("command");
         runLate(late);
-        assertThat(page.locator(".entry")).containsText("Waiting for the reply");
-        enter("#command-line", "SELECT 3");
-        page.locator("#command-line").fill("DEL user:8");
+        page.locator("nav a[href='#keys']").click();
+        page.locator("#key-database").selectOption(database);
+        choose("user:8");
+        page.locator(".actions").getByText("Delete").click();
         held.getFirst().resume();
-        assertThat(page.locator(".entry pre")).hasCount(2);
+        assertThat(page.locator(".entry pre")).hasCount(1);
         page.keyboard().press("Enter");
-        assertThat(page.locator(".entry").last()).containsText("[3]> DEL user:8(integer) 0");
-        assertThat(pages.call("GET user:8")).isEqualTo(Reply.bulk("kept"));
+        assertThat(page.locator(".entry").last()).hasText(prompt + " DEL user:8(integer) 1");
     }
 
     @ParameterizedTest
@@ -113,58 +133,111 @@ class ConsoleFaultsBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            SELECT 3  | [3]> | [3]> DEL k(integer) 0
-            SELECT 99 | >    | > DEL kNot sent, because the SELECT before it failed.
-            """)
-    void aCommandWaitsForTheReplyToASelect(String select, String prompt, String entry) {
-        pages.call("SET k kept");
-        open("command");
-        runLate(select);
-        enter("#command-line", "DEL k");
-        assertThat(page.locator("#prompt")).hasText(">");
-        held.getFirst().resume();
-        assertThat(page.locator(".entry").last()).hasText(entry);
-        assertThat(page.locator("#prompt")).hasText(prompt);
-        assertThat(pages.call("GET k")).isEqualTo(Reply.bulk("kept"));
-    }
-
-    @Test
-    void aCommandDoesNotOvertakeAPausedOne() {
-        pages.call("CLIENT PAUSE 60000 WRITE");
-        open("command");
-        enter("#command-line", "SET o 1");
-        enter("#command-line", "GET o");
-        assertThat(page.locator(".entry").last()).containsText("Waiting for an earlier command");
-        page.waitForCondition(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
-        enter("#command-line", "CLIENT UNPAUSE");
-        assertThat(page.locator(".entry")).hasText(new String[] {
-            "> SET o 1OK", "> GET o\"1\"", "> CLIENT UNPAUSESent ahead of an earlier command.OK"});
-    }
-
-    @Test
-    void thePollsGoOnWhileManyCommandsWait() {
-        open("command");
-        for (int i = 0; i < 7; i++) {
-            enter("#command-line", "XREAD BLOCK 0 STREAMS s $");
-        }
-        page.waitForRequest("**/info", () -> { });
-        page.waitForResponse("**/info", () -> { });
-        assertThat(page.locator("#state")).hasText("live");
-        assertThat(page.locator(".entry pre")).hasCount(0);
-    }
-
-    @Test
-    void thePollsGoOnWhileTheMemoryIsSampled() {
+    @CsvSource({"SELECT 3, [3]>, 0", "SELECT 99, >, 1"})
+    void aLineThatWasHeldBackRunsInTheDatabaseOfThePrompt(String select, String prompt, int deleted) {
         pages.call("SET k v");
         open("command");
+        runLate(select);
+        typeInVain(select, "DEL k");
+        held.getFirst().resume();
+        assertThat(page.locator(".entry").first().locator("pre")).isVisible();
+        assertThat(page.locator("#prompt")).hasText(prompt);
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".entry").last()).hasText("%s DEL k(integer) %s".formatted(prompt, deleted));
+    }
+
+    @Test
+    void aDeleteIsNotSentAfterACancelledCopy() {
+        pages.call("SET orig precious");
+        pages.call("CLIENT PAUSE 17000 WRITE");
+        open("command");
+        enter("#command-line", "COPY orig backup");
+        awaitBlocked();
+        typeInVain("COPY orig backup", "DEL orig");
+        assertThat(page.locator(".entry").first()).containsText("cancelled", SLOWLY);
+        enter("#command-line", "CLIENT UNPAUSE");
+        assertThat(page.locator(".entry").last()).hasText("> CLIENT UNPAUSEOK");
+        assertThat(commandsSent()).isEqualTo(2);
+        assertThat(pages.call("GET orig")).isEqualTo(Reply.bulk("precious"));
+    }
+
+    @Test
+    void nothingIsSentDuringABlockedReadAndTheConsoleSaysThatItEndedTheWait() {
+        String read = "XREAD BLOCK 0 STREAMS s $";
+        open("command");
+        enter("#command-line", read);
+        awaitBlocked();
+        typeInVain(read, "SET important 1", "SAVE", "SHUTDOWN", "SHUTDOWN SAVE NOW", "SELECT 3", "SELECT 99");
+        assertThat(page.locator(".entry").first()).containsText("The console ended the wait", SLOWLY);
+        assertThat(page.locator("#state")).hasText("live");
+        enter("#command-line", "SET where 1");
+        assertThat(page.locator(".entry").last()).hasText("> SET where 1OK");
+        assertThat(commandsSent()).isEqualTo(2);
+        assertThat(pages.call("GET where")).isEqualTo(Reply.bulk("1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SCRIPT KILL", "function  kill", "CLIENT UNPAUSE", "CLIENT UNBLOCK 7", "SHUTDOWN NOSAVE",
+        "SHUTDOWN NOW NOSAVE", "SHUTDOWN ABORT"})
+    void whatEndsAWaitIsSentMeanwhileAndUntraced(String line) {
+        open("command");
+        page.route("**/command", held::add);
+        page.locator("#command-xray").check();
+        enter("#command-line", "PING");
+        enter("#command-line", line);
+        page.waitForCondition(() -> held.size() == 2);
+        assertThat(held.getLast().request().postData()).contains("\"line\":\"" + line + "\"");
+    }
+
+    @Test
+    void theReplyToACommandThatEndsAWaitLetsNoOtherOneOvertake() {
+        open("command");
+        runLate("SELECT 3");
+        enter("#command-line", "CLIENT UNPAUSE");
+        assertThat(page.locator(".entry").last()).hasText("> CLIENT UNPAUSEOK");
+        typeInVain("SELECT 3", "DEL k");
+        held.getFirst().resume();
+        assertThat(page.locator("#prompt")).hasText("[3]>");
+    }
+
+    /// A poll beside the sample would count the sample's connection and commands. The page's clock makes one due.
+    @Test
+    void noPollRunsWhileTheMemoryIsSampled() {
+        pages.call("SET k v");
+        open("command");
+        page.clock().install();
         page.route("**/memory?*", held::add);
         page.locator("nav a[href='#overview']").click();
         page.waitForCondition(() -> !held.isEmpty());
-        page.waitForResponse("**/info", () -> { });
-        assertThat(page.locator("#state")).hasText("live");
+        int requests = browser.addresses().size();
+        page.clock().runFor(3000);
+        // Its response shows that every earlier request has been recorded.
+        page.evaluate("fetch('health').then(response => response.status)");
+        assertThat(browser.addresses().subList(requests, browser.addresses().size()))
+                .singleElement().asString().endsWith("/health");
         held.getFirst().resume();
         assertThat(page.locator("#memory")).containsText("1 key in database 0");
+    }
+
+    /// The poll is held during the restart, so the page sees no outage.
+    @Test
+    void theMemoryPanelsOfAnEarlierRunAreDimmedUntilTheNextSample() {
+        pages.call("SET old v");
+        open("overview");
+        assertThat(page.locator("#largest a")).hasText("old");
+        holdNext("**/info");
+        page.waitForCondition(() -> !held.isEmpty());
+        pages.close();
+        pages = new AdminHarness("--admin-port", String.valueOf(pages.port()));
+        pages.call("SET new v");
+        page.route("**/memory?*", held::add);
+        held.getFirst().resume();
+        page.waitForCondition(() -> held.size() == 2);
+        assertThat(page.locator("#memory")).hasCSS("opacity", "0.5");
+        assertThat(page.locator("#largest")).hasCSS("opacity", "0.5");
+        held.getLast().resume();
+        assertThat(page.locator("#largest a")).hasText("new");
+        assertThat(page.locator("#largest")).hasCSS("opacity", "1");
     }
 
     /// The large key is one that a scan returns early. With 50 keys, the shares are those of the whole database.
@@ -343,7 +416,7 @@ class ConsoleFaultsBrowserTest {
             assertThat(page.locator("#warning")).containsText("BUSY", SLOWLY);
             page.locator("#command-xray").setChecked(isTraced);
             enter("#command-line", "SCRIPT KILL");
-            assertThat(page.locator(".entry").last()).hasText("[3]> SCRIPT KILLSent ahead of an earlier command.OK");
+            assertThat(page.locator(".entry").last()).hasText("[3]> SCRIPT KILLOK");
             assertThat(page.locator("#prompt")).hasText("[3]>");
         } finally {
             pages.call("SCRIPT KILL");

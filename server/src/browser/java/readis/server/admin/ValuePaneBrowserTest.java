@@ -120,6 +120,7 @@ class ValuePaneBrowserTest {
         page.getByText("Read again").click();
         assertThat(page.locator("#key-value .code").first()).hasText("new");
         assertThat(page.locator("#key-problem")).isEmpty();
+        assertThat(page.locator("#key-value")).isFocused();
     }
 
     @ParameterizedTest
@@ -217,6 +218,16 @@ class ValuePaneBrowserTest {
         pages.call(write);
         assertThat(page.locator("#key-value .code").first()).hasText("new");
         assertThat(page.locator("#key-value .code:has(:focus)")).containsText("1xxx");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Show the rest, 1, 1000", "Show more, 150, 1"})
+    void theFocusStaysInThePaneWhenItsButtonGoes(String button, int items, int length) {
+        add(items, _ -> "RPUSH k " + "x".repeat(length));
+        open();
+        page.getByText(button).press("Enter");
+        assertThat(page.getByText(button)).isHidden();
+        assertThat(page.locator("#key-value")).isFocused();
     }
 
     private void showAll() {

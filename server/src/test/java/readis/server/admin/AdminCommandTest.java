@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.json.JSONObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.server.WireClient;
 
 /// Commands that are typed into the console page.
 class AdminCommandTest {
@@ -95,17 +99,23 @@ class AdminCommandTest {
         }
     }
 
-    /// Takes the 10 seconds of the time limit.
+    /// Takes the 10 seconds of the time limit. SHUTDOWN pauses writes, and waits for a replica that acknowledges nothing.
     @Test
     @Tag("ci")
-    void aTimeoutSaysWhetherTheCommandMayTakeEffect() {
-        try (AdminHarness pages = new AdminHarness()) {
-            CompletableFuture<JSONObject> started = CompletableFuture.supplyAsync(() -> pages.type(BLOCKING_READ));
-            await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
-            pages.call("CLIENT PAUSE 100000 WRITE");
+    void aTimeoutSaysWhatBecameOfTheCommand() {
+        try (AdminHarness pages = new AdminHarness("--repl-diskless-sync-delay", "0");
+                WireClient replica = pages.server().connect();
+                ExecutorService typists = Executors.newVirtualThreadPerTaskExecutor()) {
+            replica.send(Request.of("PSYNC", "?", "-1"));
+            await(() -> pages.call("INFO replication").toString().contains("connected_slaves:1"));
+            pages.call("SET k v");
+            CompletableFuture<JSONObject> blocked = CompletableFuture.supplyAsync(() -> pages.type(BLOCKING_READ), typists);
+            CompletableFuture<JSONObject> started = CompletableFuture.supplyAsync(() -> pages.type("SHUTDOWN"), typists);
+            await(() -> pages.call("INFO clients").toString().contains("blocked_clients:2"));
             assertThat(pages.type("INCR n").getString("error")).contains("has no effect");
+            assertThat(blocked.join().getString("error")).startsWith("The console ended the wait after 10 seconds");
             assertThat(started.join().getString("error")).contains("may still take effect");
-            pages.call("CLIENT UNPAUSE");
+            assertThat(pages.call("SHUTDOWN ABORT")).isEqualTo(Reply.OK);
             assertThat(pages.type("GET n").get("reply").toString()).isEqualTo("{\"type\":\"null\"}");
         }
     }

@@ -15,6 +15,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 import readis.server.client.Client;
@@ -39,8 +40,9 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         }
     }
 
-    /// How far the latest command has come. A timeout cancels one that is still queued or paused.
-    private enum Progress { WAITING, STARTED, CANCELLED }
+    /// How far the latest command has come. A timeout cancels one that is still queued or paused, and ends the wait
+    /// of one that is blocked on a key.
+    private enum Progress { WAITING, STARTED, BLOCKED, CANCELLED }
 
     private final AtomicReference<Progress> progress = new AtomicReference<>(Progress.WAITING);
     private final AdminServices services;
@@ -90,6 +92,10 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         try {
             return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
+            if (progress.get() == Progress.BLOCKED) {
+                throw new AdminException(AdminException.UNAVAILABLE, ("The console ended the wait after %s seconds "
+                        + "without data. To wait longer, use ./readis cli or redis-cli.").formatted(TIMEOUT_SECONDS));
+            }
             String outcome = progress.compareAndSet(Progress.WAITING, Progress.CANCELLED)
                     ? "The command was cancelled before it started, and has no effect."
                     : "The command has started, and may still take effect.";
@@ -194,7 +200,14 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         } else if (!waits(asking)) {
             services.commands().add(isTyped || refusal.isPresent() ? 0 : 1);
             reply(reply);
+        } else if (waitsForAKey(request)) {
+            progress.set(Progress.BLOCKED);
         }
+    }
+
+    /// SHUTDOWN also blocks its client, but goes on without it.
+    private boolean waitsForAKey(Request request) {
+        return services.table().find(request).filter(command -> command.has(CommandFlag.BLOCKING)).isPresent();
     }
 
     /// A page's own queries are checked in advance, so that polling fills neither ACL LOG nor the error counters.

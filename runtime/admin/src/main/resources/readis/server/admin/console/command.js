@@ -9,17 +9,15 @@ const MAX_LINES = 200;
 const MAX_ITEMS = 1000;
 const MAX_CHARACTERS = 16384;
 const BEYOND_LIMIT = 'the console receives at most 4 MB, so use redis-cli for the rest';
-const SELECT = /^(?:xray\s+)?["']?select["']?\s/i;
-// These end an earlier command's wait, so they are sent at once. They are not traced, because a busy server refuses XRAY.
-const ENDS_A_WAIT = /^(?:(?:script|function)\s+kill|client\s+(?:unpause|unblock)|shutdown)\b/i;
+// Only these are sent while a reply is awaited. They are never traced, because a busy server refuses XRAY.
+const ENDS_A_WAIT = /^((script|function) kill|client (unpause|unblock)|shutdown( now| force)* (nosave|abort))\b/i;
 const earlier = [];
+// The lines whose replies are awaited, oldest first.
+const awaited = [];
 let place = 0;
 let database = 0;
-// While a SELECT awaits its reply: a promise of its database, or of null if it fails.
-let selecting = null;
-// Settles when all commands so far are over. The next one waits for that: on its own connection it could overtake them,
-// and six waiting requests would leave the browser no connection for the page's polls.
-let allAnswered = Promise.resolve();
+// How often the Keys page has put a command into the line.
+let prefills = 0;
 
 export function begin() {
   byId('command-form').addEventListener('submit', event => { event.preventDefault(); submit(); });
@@ -40,6 +38,7 @@ function refuseSeveralLines(event) {
 
 // Puts a command into the line, for a person to look at and run.
 export function prefill(line, inDatabase) {
+  prefills++;
   select(inDatabase);
   location.hash = '#command';
   byId('command').hidden = false; // The address takes effect later, but only a visible field can have the focus.
@@ -49,11 +48,8 @@ export function prefill(line, inDatabase) {
 
 function select(chosen) {
   database = chosen;
-  selecting = null;
-  byId('prompt').textContent = promptOf(database);
+  byId('prompt').textContent = database === 0 ? '>' : `[${database}]>`;
 }
-
-const promptOf = number => number === 0 ? '>' : `[${number}]>`;
 
 function recall(event) {
   const step = {ArrowUp: -1, ArrowDown: 1}[event.key];
@@ -64,33 +60,45 @@ function recall(event) {
   }
 }
 
-async function submit() {
-  byId('command-line').focus();
-  const line = byId('command-line').value.trim();
+// Each command has a connection of its own, so it could overtake one that waits. In a queue, it would run even if that one
+// failed.
+function submit() {
+  const field = byId('command-line');
+  field.focus();
+  const line = field.value.trim();
   if (!line) {
+    return;
+  }
+  const isUrgent = ENDS_A_WAIT.test(line.replace(/\s+/g, ' '));
+  if (awaited.length > 0 && !isUrgent) {
+    addEntry(element('pre', {class: 'failed'}, 'Not sent while ', visible(awaited[0]), ' is waiting: ', visible(line)));
+    field.select(); // Otherwise the next command would be typed onto the end of this one.
     return;
   }
   earlier.push(line);
   place = earlier.length;
-  byId('command-line').value = '';
-  const isUrgent = ENDS_A_WAIT.test(line);
-  const isBehind = byId('transcript').querySelector('.waiting') !== null;
-  const waiting = element('p', {class: 'nothing waiting'}, 'Waiting for an earlier command …');
-  const turn = (isUrgent ? Promise.resolve() : allAnswered).then(() => waiting.replaceChildren('Waiting for the reply …'));
-  const prompt = element('span', {}, promptOf(database));
-  const entry = addEntry(element('p', {class: 'typed'}, prompt, ' ', visible(line)),
-    isUrgent && isBehind ? nothing('Sent ahead of an earlier command.') : [], waiting);
+  field.value = '';
+  send(line, isUrgent);
+}
+
+async function send(line, isUrgent) {
+  const waiting = nothing('Waiting for the reply …');
+  const entry = addEntry(element('p', {class: 'typed'}, byId('prompt').textContent, ' ', visible(line)), waiting);
+  const isTraced = byId('command-xray').checked && !isUrgent;
+  const prefillsBefore = prefills;
+  awaited.push(line);
   try {
-    const isTraced = byId('command-xray').checked && !isUrgent;
-    const sent = isTraced ? `XRAY ${line}` : line;
-    const answer = isUrgent ? run(sent) : SELECT.test(line) ? runSelect(sent, turn) : runAfterSelect(sent, turn, prompt);
-    allAnswered = Promise.allSettled([allAnswered, answer]).then(() => null);
-    const {reply} = await answer;
+    const {db, reply} = await run(isTraced ? `XRAY ${line}` : line, isUrgent ? 0 : database);
+    // The prompt follows a SELECT, unless the Keys page has since chosen the database for a command of its own.
+    if (!isUrgent && reply.type !== 'error' && prefills === prefillsBefore) {
+      select(db);
+    }
     const isWay = isTraced && reply.type === 'map';
     entry.append(element('pre', {}, shown(isWay ? innerReply(reply) : reply, '')), isWay ? drawWay(reply) : '');
   } catch (failed) {
     entry.append(element('pre', {class: 'failed'}, failed.message));
   }
+  awaited.splice(awaited.indexOf(line), 1);
   waiting.remove();
   byId('transcript').lastChild.scrollIntoView({block: 'end'});
 }
@@ -103,31 +111,6 @@ function addEntry(...children) {
     log.firstChild.remove();
   }
   return entry;
-}
-
-// A successful SELECT moves the prompt, unless another database has been asked for in the meantime.
-function runSelect(sent, turn) {
-  const answer = turn.then(() => run(sent));
-  const isOk = reply => (reply.type === 'map' ? innerReply(reply) : reply).type === 'status';
-  const own = selecting = answer.then(({db, reply}) => isOk(reply) ? db : null, () => null);
-  own.then(db => own === selecting && select(db ?? database));
-  return answer;
-}
-
-// A command that is typed before the reply to a SELECT is meant for that database.
-async function runAfterSelect(sent, turn, prompt) {
-  const typed = earlier.length;
-  const [db] = await Promise.all([selecting ?? database, turn]);
-  if (db === null) {
-    throw new Error('Not sent, because the SELECT before it failed.');
-  }
-  prompt.textContent = promptOf(db);
-  const answer = await run(sent, db);
-  // SELECT may have another name. Its reply must not move a command that has been typed since.
-  if (answer.reply.type !== 'error' && database === db && earlier.length === typed && byId('command-line').value === '') {
-    select(answer.db);
-  }
-  return answer;
 }
 
 // A reply as lines; those of an array are numbered, and `indent` stands before all but the first.

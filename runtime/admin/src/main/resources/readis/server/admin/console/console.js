@@ -19,7 +19,6 @@ let started = false;
 let answeredAt = null;
 // The run of the server whose data the overview shows.
 let shownRun = null;
-let isSamplingMemory = false;
 
 const page = () => {
   const name = location.hash.slice(1).split('/')[0];
@@ -102,10 +101,10 @@ async function drawOverview(info) {
     await Promise.all([panel(['slow'], overview.drawSlow()), panel(['hot'], overview.drawHot()),
       info && panel(['topology'], overview.drawTopologyOf(info))]);
   }
-  if (!isSamplingMemory && (turn % SELDOM === 0 || turn % OFTEN === 0 && overview.isMemoryOutdated(info))) {
-    // A sample takes seconds on a busy server, so the polls do not wait for it.
-    isSamplingMemory = true;
-    report(panel(['memory', 'largest'], overview.drawMemory(info))).then(() => isSamplingMemory = false);
+  if (turn % SELDOM === 0 || turn % OFTEN === 0 && overview.isMemoryOutdated(info)) {
+    // The next poll waits for the sample, or it would count the sample's connection and commands as a client's.
+    await panel(['memory', 'largest'], overview.drawMemory(info));
+    byId('overview').classList.remove('restarted');
   }
 }
 
@@ -120,6 +119,7 @@ async function look() {
   }
   if (shownRun !== serverRun) {
     shownRun = serverRun;
+    byId('overview').classList.add('restarted');
     round = 0;
   }
   if (info) {

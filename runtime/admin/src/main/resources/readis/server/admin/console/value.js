@@ -69,7 +69,7 @@ export function select(name, database, onMissing) {
     element('div', {id: 'key-found', hidden: true}, element('dl', {id: 'key-facts'}),
       element('p', {class: 'actions'}, commands.map(([title, line]) => element('button', {type: 'button',
         title: `Puts ${line} into the command line`, click: () => prefill(line, database)}, title))),
-      element('div', {class: 'contents'}, element('div', {id: 'key-value'}),
+      element('div', {class: 'contents'}, element('div', {id: 'key-value', tabindex: -1}),
         element('button', {id: 'value-more', type: 'button', click: () => {
           key.scale = 2 * key.shownScale;
           load();
@@ -200,6 +200,9 @@ function drawFacts(key, facts) {
 }
 
 function draw(key, value) {
+  const focused = document.activeElement;
+  const hadFocus = byId('key-detail').contains(focused);
+  const place = buttonsLike(focused).indexOf(focused);
   key.shown = value;
   show('key-problem', value.isTorn ? TORN : []);
   byId('key-found').hidden = false;
@@ -208,12 +211,12 @@ function draw(key, value) {
   // An unchanged value is not redrawn, which would drop the focus and any selected text.
   const contents = JSON.stringify([value.type, value.text, value.items, key.itemBytes]);
   if (contents !== key.contents) {
-    const focused = document.activeElement;
-    const place = buttonsLike(focused).indexOf(focused);
     show('key-value', value.type === 'string' ? element('pre', {}, visible(value.text, true))
       : element('table', {'data-type': value.type}, element('tbody', {},
         value.items.map((item, index) => itemRow(value, item, index)))));
-    buttonsLike(focused)[place]?.focus({preventScroll: true});
+  }
+  if (hadFocus && (!focused.isConnected || focused.hidden)) {
+    (buttonsLike(focused)[place] ?? byId('key-value')).focus({preventScroll: true});
   }
   Object.assign(key, {contents, shownScale: key.scale, dueAt: Date.now() + 1000 * contents.length / BYTES_PER_SECOND});
 }
