@@ -198,6 +198,23 @@ class SourceInChromiumTest extends BrowserSuite {
     }
 
     @Test
+    void backAndForwardReturnToTheMomentAndStepOfEachAddress() {
+        openExample();
+        page.navigate(page.url() + "#moment-1");
+        press("ArrowRight", 2);
+        page.locator("nav a[href$='#step-1']").click();
+        page.locator("#player select").selectOption("2");
+        press("ArrowRight", 1);
+        page.goBack();
+        assertThat(page.locator("#player select")).hasValue("1");
+        assertThat(page.locator("#player [role=status]")).containsText("#2 of");
+        page.goForward();
+        assertThat(page).hasURL(Pattern.compile("#step-1$"));
+        assertThat(page.locator("#player select")).hasValue("2");
+        assertThat(page.locator("#player [role=status]")).containsText("#1 of");
+    }
+
+    @Test
     void anArrowStepsAfterAMomentIsChosenInTheMenu() {
         openExample();
         page.locator("#player select").focus();

@@ -125,10 +125,15 @@
     status.append(Object.assign(document.createElement("span"), { className: "unseen", textContent }));
   }
 
+  // The history's entry follows the reader, as does an address that names a moment, so that Back and Forward return here.
+  function noteInHistory() {
+    const address = momentOf(location) ? "#moment-" + state.moment : location.href;
+    try { history.replaceState(state, "", address); } catch { /* Safari limits how often this is called */ }
+  }
+
   function show(moment, step) {
     Object.assign(state, { moment, step });
-    // An address that names a moment follows the reader, so that a reload or Back returns to the same one.
-    if (momentOf(location) && momentOf(location) !== moment) history.replaceState(null, "", "#moment-" + moment);
+    noteInHistory();
     const steps = stepsOf(moment);
     const current = steps[step - 1];
     const story = document.querySelector(`.moment[data-moment="${moment}"]`);
@@ -172,7 +177,9 @@
 
   function showAddressedMoment() {
     const moment = momentOf(location);
-    if (moments.includes(moment) && moment !== state.moment) showAndScroll(moment, 0);
+    if (history.state?.run === state.run) show(history.state.moment, history.state.step);
+    else if (moments.includes(moment) && moment !== state.moment) showAndScroll(moment, 0);
+    else noteInHistory();
   }
 
   if (player) {
@@ -198,7 +205,7 @@
     const newFailure = isNewRun && document.getElementById("failure");
     const opening = document.querySelector(".moment:not([hidden])").dataset.moment;
     if (isNewRun) Object.assign(state, { run: player.dataset.run, calls: {} });
-    addEventListener("hashchange", showAddressedMoment);
+    addEventListener("popstate", showAddressedMoment);
     showAddressedMoment();
     show(newFailure || !moments.includes(state.moment) ? opening : state.moment, isNewRun ? 0 : state.step);
     // The browser restores the scroll position of a reloaded page until it has loaded.
