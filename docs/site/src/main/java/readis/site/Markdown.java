@@ -53,6 +53,7 @@ public final class Markdown {
         Iterable<BookPage.Section> sections = page.sections();
         var next = sections.iterator();
         return HtmlRenderer.builder().extensions(EXTENSIONS).nodeRendererFactory(Fences::new)
+                .nodeRendererFactory(InlineCode::new)
                 .attributeProviderFactory(_ -> (node, _, attributes) -> {
                     if (node instanceof Heading && next.hasNext()) {
                         attributes.put("id", prefix + next.next().anchor());
@@ -65,7 +66,8 @@ public final class Markdown {
 
     /// The HTML of one part of a page.
     public static String html(Node part) {
-        return HtmlRenderer.builder().extensions(EXTENSIONS).nodeRendererFactory(Fences::new).build().render(part);
+        return HtmlRenderer.builder().extensions(EXTENSIONS).nodeRendererFactory(Fences::new)
+                .nodeRendererFactory(InlineCode::new).build().render(part);
     }
 
     /// The HTML of a comment in the source.
