@@ -42,9 +42,10 @@ final class CommandReference {
         StringBuilder page = new StringBuilder(GeneratedPage.NOTE + """
 
 
-                # The commands
+                # Commands
 
-                The syntax and complexity of each command, followed by its flags and ACL categories, which begin with `@`.
+                This page lists all supported commands.
+                Each has its syntax and complexity, followed by its flags and ACL categories, which begin with `@`.
                 A command with subcommands lists them with HELP, as in `CLIENT HELP`. `COMMAND DOCS` comes from the same
                 command table as this page, and adds the version of Redis that introduced each option. Only a
                 [sentinel](../08-replication-sentinel.md) has the commands of the group `sentinel`.

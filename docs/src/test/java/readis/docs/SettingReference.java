@@ -21,8 +21,9 @@ final class SettingReference {
         return GeneratedPage.NOTE + """
 
 
-                # The settings
+                # Settings
 
+                This page lists the server's configuration options and their default values.
                 Put settings in a `redis.conf` or YAML file, or pass them to `./readis server` as `--name value`.
                 CONFIG GET reads them at run time, and CONFIG SET changes them.
 

@@ -103,6 +103,15 @@ class WholeBookBrowserTest extends BrowserSuite {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"testing", "modules", "tls", "windows"})
+    void onAPhoneCodeInACellLeavesRoomForTheNextColumn(String guide) {
+        page.setViewportSize(350, PHONE_HEIGHT);
+        open("manual/" + guide + ".html");
+        assertThat(page.locator("main td:has(code)").all()).isNotEmpty()
+                .allSatisfy(cell -> assertThat(cell.boundingBox().width).as(cell.textContent()).isLessThan(300));
+    }
+
+    @ParameterizedTest
     @CsvSource({"RESP, resp, 01-protocol.html#the-idea", "RDB, rdb, 07-persistence.html#snapshots",
         "ACL, acl, 10-security.html#the-idea", "skip list, skip-list, 02-storage-sorted-sets.html#the-idea",
         "rehash, rehashing, 02-storage.html#the-idea", "log compaction, aof-rewrite, 07-persistence.html#aof-rewrite",
@@ -135,6 +144,14 @@ class WholeBookBrowserTest extends BrowserSuite {
     void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
         assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("reference/glossary.html")).first().asString()
                 .startsWith(chapter);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run server in docker, manual/containers.html", "run server on windows, manual/windows.html",
+        "install, manual/use-as-your-redis.html", "changelog, upgrading.html", "prerequisites, course/syllabuses.html",
+        "code coverage, reference/test-strength.html"})
+    void aPracticalQuestionFindsItsGuide(String query, String guide) {
+        assertThat(hitsFor(query).getFirst()).startsWith(guide);
     }
 
     private List<String> hitsFor(String query) {
