@@ -34,6 +34,9 @@ class SiteBrowserTest extends BrowserSuite {
         book = SmallBook.in(folder);
         book.addExercise();
         addLongPages();
+        // The manual ranks like the chapters, so the passing mention of a bucket moves to the reference.
+        book.add("docs/manual/settings.md", "# Settings\n");
+        book.add("docs/reference/sizes.md", "# Sizes\n## Limits\nA bucket has a limit.\n");
         book.write();
     }
 
@@ -232,7 +235,7 @@ class SiteBrowserTest extends BrowserSuite {
     void aChapterRanksAboveTheReference() {
         open("index.html");
         page.locator("#search").fill("bucket");
-        assertThat(page.locator("#found a")).hasText(new String[] {"1 · Tables › Growth", "Settings › Limits"});
+        assertThat(page.locator("#found a")).hasText(new String[] {"1 · Tables › Growth", "Sizes › Limits"});
     }
 
     @Test
