@@ -19,6 +19,11 @@ public final class ShellWords {
     /// PowerShell splits `-Dfile.encoding=UTF-8` at the dot and `-XX:+UseSerialGC` at the colon, unless they are quoted.
     static String quoteForWindows(String word) {
         boolean isPlain = word.matches("[\\w./\\\\=:+-]+") && !word.matches("-.*[.:].*");
-        return isPlain ? word : "\"" + word.replace("\"", "\"\"") + "\"";
+        if (isPlain) {
+            return word;
+        }
+        // A program reads a backslash before a quote as an escape, and two there as one backslash.
+        String escaped = word.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1");
+        return "\"" + escaped.replace("\"", "\"\"") + "\"";
     }
 }
