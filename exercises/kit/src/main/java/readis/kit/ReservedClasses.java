@@ -15,7 +15,7 @@ record ReservedClasses(Submission trusted) {
     }
 
     /// A name with `$` could replace a nested class, and one such as `Math` would hide `java.lang`'s from the tests.
-    private boolean isReserved(String type) {
+    boolean isReserved(String type) {
         return type.contains("$") || trusted.has(type) || isOnClassPath(type)
                 || isOnClassPath("java.lang." + StudentFile.simpleName(type));
     }

@@ -34,6 +34,7 @@ final class HandoutCheck {
     private static final Pattern EXPECTED = Pattern.compile("|\\[INFO].*|Random inputs came from seed .*|retrying: .*"
             + "|timestamp = .* = |.* \\(\\s*\\d+\\) : +[\\d.]+ %"
             + "|.* logEdgeCasesOutnumberTriesIfApplicable|.*: Edge case generation exceeds number of tries.*");
+    private static final Pattern FENCE = Pattern.compile("(?ms)^```\\w+\n(.*?)^```$");
     private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
     private static final Pattern INPUT = Pattern.compile("(?<=the input was )-?\\d+");
 
@@ -105,6 +106,7 @@ final class HandoutCheck {
                 passed &= same.get();
             }
         }
+        passed &= report("the manual's sample tests show a compiler's error", this::sampleTests);
         return report("the seed determines the inputs", () -> seeds(course.exercises().getFirst())) && passed;
     }
 
@@ -178,6 +180,19 @@ final class HandoutCheck {
 
     private static int firstLoss(Mutant mutant) {
         return mutant.loses().stream().min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /// Runs the command under "Set a task of your own" as typed, on work that lacks the task's method.
+    private void sampleTests() {
+        String manual = Sources.read(course.root().resolve("docs/course/grading.md"));
+        List<String> fences = FENCE.matcher(manual.substring(manual.indexOf("## Set a task of your own"))).results()
+                .map(fence -> fence.group(1)).toList();
+        Sources.write(handout.resolve("samples/09a/exercise.properties"), fences.get(0));
+        Sources.write(handout.resolve("samples/09a/src/test/java/readis/cluster/SameSlotTest.java"), fences.get(1));
+        String card = run(folder(course.exercise("09a")), List.of(("sh " + fences.getLast().strip()).split(" "))).output();
+        if (!card.contains("cannot find symbol") || !card.contains("method same(")) {
+            throw new KitException("the card lacks the compiler's error:\n" + card);
+        }
     }
 
     private void seeds(Exercise exercise) {

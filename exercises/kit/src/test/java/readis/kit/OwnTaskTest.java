@@ -29,6 +29,7 @@ class OwnTaskTest {
     private String trial;
     private String command;
     private String expectedLines;
+    private String sampleCommand;
 
     @BeforeEach
     void followTheManual() {
@@ -49,6 +50,10 @@ class OwnTaskTest {
         trial = fences.get(3).strip().replace("./readis grade ", "");
         command = fences.get(4).strip().replace("./readis grade ", "") + (Sandbox.isAvailable() ? "" : " --no-sandbox");
         expectedLines = fences.get(5);
+        Sources.write(folder.resolve("samples/09a/exercise.properties"), fences.get(0));
+        Sources.write(folder.resolve("samples/09a/src/test/java/readis/cluster/SameSlotTest.java"), fences.get(1));
+        Sources.write(folder.resolve("misspelt/HashSlot.java"), answer.replace(" same(", " sameSlot("));
+        sampleCommand = fences.get(6).strip().replace("../grade ", "").replace("../../", "");
     }
 
     private int run(String options) {
@@ -63,6 +68,13 @@ class OwnTaskTest {
     void theInstructorsOwnAnswerGetsTheTasksPoints() {
         assertThat(run(trial + " --results trial")).isZero();
         assertThat(output.toString(UTF_8)).contains(" 10 / 10");
+    }
+
+    /// `HandoutCheck` runs the command in a handout.
+    @Test
+    void inACloneTheSampleTestsShowAMisspeltName() {
+        assertThat(run(sampleCommand.replace(" .", " misspelt") + " --task 4 --results trial")).isZero();
+        assertThat(output.toString(UTF_8)).contains(" 0 / 10", "cannot find symbol", "method same(");
     }
 
     @Test

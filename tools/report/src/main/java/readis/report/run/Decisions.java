@@ -24,8 +24,10 @@ record Decisions(Map<String, String> marks, Set<String> newlyMarked, Set<String>
 
     /// A decision may be repeated or changed.
     ///
+    /// @param lastTests the [GradedTasks#version] of the last run
     /// @throws IOException with a message for the instructor
-    static Decisions parse(List<String> options, DoubtHistory doubts, ClassList list, int fullMark) throws IOException {
+    static Decisions parse(List<String> options, DoubtHistory doubts, String lastTests, ClassList list, int fullMark)
+            throws IOException {
         BigDecimal maximum = list.upload.flatMap(Upload::maximum).map(Maximum::points).filter(points -> points.signum() > 0)
                 .orElse(BigDecimal.valueOf(fullMark));
         Map<String, String> marks = new HashMap<>();
@@ -52,7 +54,7 @@ record Decisions(Map<String, String> marks, Set<String> newlyMarked, Set<String>
             require(marks.getOrDefault(id, mark).equals(mark), option, "another --settle has the same ID. Keep only one");
             marks.put(id, mark);
         }
-        return new Decisions(marks, newlyMarked(marks, doubts, list), tasks);
+        return new Decisions(marks, newlyMarked(marks, doubts, doubts.with(marks, lastTests), list), tasks);
     }
 
     private static void require(boolean condition, String option, String problem) throws IOException {
@@ -63,8 +65,8 @@ record Decisions(Map<String, String> marks, Set<String> newlyMarked, Set<String>
 
     /// A command that is repeated in a later round may still have its `--settle`. So the same mark again only fills an
     /// empty cell, and undoes no penalty.
-    private static Set<String> newlyMarked(Map<String, String> marks, DoubtHistory before, ClassList list) {
-        DoubtHistory after = before.with(marks);
+    private static Set<String> newlyMarked(Map<String, String> marks, DoubtHistory before, DoubtHistory after,
+            ClassList list) {
         return list.rows.stream().filter(row -> marks.containsKey(row.idInSheet())).filter(row -> {
             Optional<String> mark = after.about(row).flatMap(Doubt::mark);
             boolean hasCell = list.upload.filter(upload -> !upload.isEmptyFor(row)).isPresent();

@@ -66,7 +66,8 @@ public final class GradeSheet {
             if (!doubt.isSettled()) {
                 return status.equals(SETTLED) ? new Line(id, numbers, NOT_GRADED, doubt.reason(), name, submission) : this;
             }
-            if (!doubt.isDecided() && !status.equals(NOT_GRADED)) {
+            boolean keepsScore = !doubt.isDecided() || doubt.keepsOutdatedScore();
+            if (keepsScore && !status.equals(NOT_GRADED)) {
                 return this;
             }
             List<String> shown = new ArrayList<>(numbers);

@@ -33,7 +33,7 @@ public record HiddenTasks(List<String> columns, Map<String, String> tests) {
     ///
     /// @param before by task, with this run's decisions
     /// @param fresh the lines of this run's results
-    /// @param stored the earlier lines that stay
+    /// @param stored the earlier lines that stay, if the present tests gave their scores. Others are no evidence
     Map<String, HiddenTask> after(Map<String, HiddenTask> before, List<Outcome> outcomes, List<Line> fresh,
             List<Line> stored) {
         Map<String, HiddenTask> tasks = new TreeMap<>(before);
@@ -44,9 +44,12 @@ public record HiddenTasks(List<String> columns, Map<String, String> tests) {
             if (known != null && !wasInDoubt && known.test().equals(test)) {
                 return;
             }
-            if (anyHasCompiled(fresh, column)) {
+            // An older release may have stored results of an earlier test beside its doubt about the present one.
+            boolean isListed = wasInDoubt && known.test().equals(test);
+            boolean hasCompiledBefore = !isListed && anyHasCompiled(stored, column);
+            if (anyHasCompiled(fresh, column) || (wasInDoubt && hasCompiledBefore)) {
                 tasks.put(task, new HiddenTask(test, State.COMPILED, ""));
-            } else if (wasInDoubt || (!anyHasCompiled(stored, column)
+            } else if (wasInDoubt || (!hasCompiledBefore
                     && countUncompiled(Stream.concat(fresh.stream(), stored.stream()), task) >= MIN_SUBMISSIONS)) {
                 outcomes.stream().flatMap(outcome -> error(outcome, task).stream()).findFirst()
                         .ifPresent(error -> tasks.put(task, new HiddenTask(test, State.IN_DOUBT, error)));
@@ -88,5 +91,9 @@ public record HiddenTasks(List<String> columns, Map<String, String> tests) {
 
     private static String task(String column) {
         return column.replace('_', ' ');
+    }
+
+    static String column(String task) {
+        return task.replace(' ', '_');
     }
 }

@@ -42,7 +42,7 @@ class ClassRunTest {
     private List<String> rows(Optional<Path> roster) throws IOException {
         Path results = root.resolve("marks");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), roster, Optional.empty(), results);
-        isComplete = new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, printed::append)
+        isComplete = new ClassRun(List.of("a"), GradedTasks.FIXED, Instructor.PLAIN, results, printed::append)
                 .run(list, 2, (student, _) -> {
             List<String> notes = new ArrayList<>(student.notes());
             student.parts().forEach(part -> notes.add(part.name()));
@@ -65,7 +65,7 @@ class ClassRunTest {
         export("ada.zip");
         Path results = root.resolve("marks");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.empty(), Optional.empty(), results);
-        boolean hasNoDoubts = new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, printed::append)
+        boolean hasNoDoubts = new ClassRun(List.of("a"), GradedTasks.FIXED, Instructor.PLAIN, results, printed::append)
                 .run(list, 1, (_, _) -> {
             // A folder with content cannot be deleted as a file.
             Files.createDirectories(new ResultsFolder(results).pending().sheet().resolve("content"));
@@ -88,7 +88,8 @@ class ClassRunTest {
                 "18,,,,1,missing,No submission was found.,Lee, Ada,",
                 "20,1,9,1,1,graded,kimbo_20_text.html,Kim, Bo,kimbo_20",
                 "unmatched leeada_19_903_a,1,9,1,1,graded,It matches no student in the roster. a.zip,,leeada_19_903_a");
-        assertThat(printed).contains("missing 18 Lee, Ada", "unmatched leeada_19_903_a: It matches no student");
+        assertThat(printed).containsPattern("18 Lee, Ada +missing\n")
+                .contains("unmatched leeada_19_903_a: It matches no student");
         assertThat(isComplete).isFalse();
     }
 
@@ -144,7 +145,7 @@ class ClassRunTest {
     private boolean succeeds(ClassRun.Marks... marks) throws IOException {
         export((marks.length - 1) + "/a");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.empty(), Optional.empty(), root);
-        return new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, root, printed::append)
+        return new ClassRun(List.of("a"), GradedTasks.FIXED, Instructor.PLAIN, root, printed::append)
                 .run(list, 1, (student, _) -> marks[Integer.parseInt(student.name())]);
     }
 

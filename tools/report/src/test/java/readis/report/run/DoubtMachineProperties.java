@@ -19,24 +19,32 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 import net.jqwik.api.statistics.Statistics;
 import readis.persistence.FileTrees;
+import readis.report.Student;
+import readis.report.run.ClassRun.Marks;
 
 /// The law of the exit status. After any history, a run that is not refused ends with 0 exactly when each student's latest
-/// submission has a score or a decision, and no match is in doubt. Only a new score or a new decision undoes a penalty.
-/// A Java file whose text is no number cannot be graded.
+/// submission has a score or a decision, and no match is in doubt. **That score must be from the present hidden tests, and
+/// a decision without a mark must be about those tests.** Only a new score or a new decision undoes a penalty.
+///
+/// A Java file whose text is no number cannot be graded. The hidden test has three versions, which give different scores,
+/// and the last cannot grade the file `10`. [HiddenTaskMachineProperties] adds tests that do not compile.
 class DoubtMachineProperties {
 
     private static final List<String> NAMES = List.of("Ada Lee", "Ben Kim", "Cy Ng");
     private static final String STRANGER = "Eve Fox_9_assignsubmission_file";
 
     enum Kind {
-        HAND_IN, HAND_IN_UNCLEAR, GRADE_ALL, GRADE_ONE, CORRECT, SETTLE, SETTLE_WITH_MARK, IMPORT, PENALTY, STRANGER
+        HAND_IN, HAND_IN_UNCLEAR, GRADE_ALL, GRADE_ONE, CORRECT, SETTLE, SETTLE_WITH_MARK, IMPORT, PENALTY, STRANGER,
+        CHANGE_TESTS
     }
 
-    /// @param variant chooses between two files or marks, or for a decision between the two exports
+    /// @param student also chooses the version of the tests
+    /// @param variant chooses between two files or marks, between the two exports, or whether a run follows a change
     record Step(Kind kind, int student, boolean variant) {
     }
 
@@ -48,9 +56,16 @@ class DoubtMachineProperties {
     private final Set<Integer> open = new TreeSet<>();
     /// The marks that decisions have given, or an empty string.
     private final Map<Integer, String> decided = new TreeMap<>();
+    /// The version of the tests that gave a student's score, and the one for which the student's doubt has ended.
+    private final Map<Integer, Integer> scoredWith = new TreeMap<>();
+    private final Map<Integer, Integer> settledFor = new TreeMap<>();
+    /// The students whom the last run had to list for a score or a decision from other tests.
+    private final Set<Integer> outdated = new TreeSet<>();
     /// The students whose mark was lowered on the platform, and who have had neither a new score nor a new decision since.
     private final Set<Integer> penalized = new TreeSet<>();
     private final Set<String> events = new TreeSet<>();
+    private int tests;
+    private int testsOfLastRun;
     private int penalties;
     private boolean awaitsImport;
     private boolean hasStranger;
@@ -63,8 +78,10 @@ class DoubtMachineProperties {
     void begin() throws IOException {
         root = Files.createTempDirectory("doubts");
         instructor = new Instructor(root);
-        List.of(handedIn, cells, latest, decided).forEach(Map::clear);
-        List.of(open, penalized, events).forEach(Set::clear);
+        instructor.grader = this::marks;
+        List.of(handedIn, cells, latest, decided, scoredWith, settledFor).forEach(Map::clear);
+        List.of(open, outdated, penalized, events).forEach(Set::clear);
+        tests = 0;
         penalties = 0;
         hasStranger = false;
         isStrangerListed = false;
@@ -78,11 +95,13 @@ class DoubtMachineProperties {
 
     @Provide
     Arbitrary<List<Step>> histories() {
-        return Combinators.combine(Arbitraries.of(Kind.class), Arbitraries.of(0, 1, 2), Arbitraries.of(false, true))
+        Arbitrary<Kind> kinds = Arbitraries.frequencyOf(Tuple.of(4, Arbitraries.of(Kind.class)),
+                Tuple.of(1, Arbitraries.of(Kind.CHANGE_TESTS, Kind.SETTLE)));
+        return Combinators.combine(kinds, Arbitraries.of(0, 1, 2), Arbitraries.of(false, true))
                 .as(Step::new).list().ofMaxSize(30);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 100)
     void aRunSucceedsExactlyWhenEveryLatestSubmissionHasAScoreOrADecision(@ForAll("histories") List<Step> history)
             throws IOException {
         handedIn.putAll(Map.of(0, "50", 1, "unclear"));
@@ -91,7 +110,7 @@ class DoubtMachineProperties {
             perform(step);
         }
         for (String event : List.of("open and absent", "settled", "refused", "changed after a decision",
-                "penalty kept")) {
+                "penalty kept", "outdated", "outdated and kept", "outdated and undone", "decision expired")) {
             Statistics.label(event).collect(events.contains(event));
             Statistics.label(event).coverage(coverage -> coverage.check(true).count(count -> count > 0));
         }
@@ -110,13 +129,35 @@ class DoubtMachineProperties {
             case IMPORT -> importUpload();
             case PENALTY -> penalize(student);
             case STRANGER -> addOrSettleStranger();
+            case CHANGE_TESTS -> changeTests(student, step.variant());
         }
+    }
+
+    private void changeTests(int version, boolean regradesOne) throws IOException {
+        tests = version;
+        if (regradesOne) {
+            grade(Set.of(0), List.of());
+        }
+    }
+
+    private Marks marks(Student student, Path card) throws IOException {
+        int work = Instructor.grade(student, card, "").points().getFirst().intValue();
+        if (!canBeGraded(String.valueOf(work))) {
+            throw new IOException("a hidden helper does not compile");
+        }
+        return new Marks(List.of(work + tests), Course.FULL_MARK, "graded", List.of());
+    }
+
+    private boolean canBeGraded(String work) {
+        return work.matches("\\d+") && !(tests == 2 && work.equals("10"));
     }
 
     /// The instructor repairs a submission that is in doubt, and grades it alone.
     private void correct(int student) throws IOException {
         if (open.remove(student)) {
             penalized.remove(student);
+            scoredWith.put(student, tests);
+            settledFor.put(student, tests);
             run(Map.of(id(student) + "/A.java", "30"), List.of());
         }
     }
@@ -124,13 +165,17 @@ class DoubtMachineProperties {
     private void settle(int student, String mark, boolean hasWholeExport) throws IOException {
         List<String> option = List.of(id(student) + (mark.isEmpty() ? "" : "=" + mark));
         Set<Integer> exported = hasWholeExport ? handedIn.keySet() : Set.of(0);
-        if (!open.remove(student) && !decided.containsKey(student)) {
+        if (!open.remove(student) && !outdated.contains(student) && !decided.containsKey(student)) {
             events.add("refused");
             instructor.decisions = option;
             assertThatIOException().isThrownBy(() -> instructor.grade(roster(), files(exported)))
                     .withMessageContaining("in no doubt");
             return;
         }
+        if (outdated.contains(student) && mark.isEmpty()) {
+            events.add("outdated and kept");
+        }
+        settledFor.put(student, testsOfLastRun);
         boolean isNew = !mark.equals(decided.put(student, mark));
         if (isNew && !mark.isEmpty()) {
             penalized.remove(student);
@@ -173,18 +218,7 @@ class DoubtMachineProperties {
 
     private void grade(Set<Integer> exported, List<String> decisions) throws IOException {
         for (int student : exported) {
-            String work = handedIn.get(student);
-            if (!work.equals(latest.put(student, work))) {
-                if (decided.remove(student) != null) {
-                    events.add("changed after a decision");
-                }
-                open.remove(student);
-                if (work.matches("\\d+")) {
-                    penalized.remove(student);
-                } else {
-                    open.add(student);
-                }
-            }
+            predictResult(student);
         }
         if (!exported.containsAll(open)) {
             events.add("open and absent");
@@ -197,18 +231,75 @@ class DoubtMachineProperties {
         run(files, decisions);
     }
 
+    private void predictResult(int student) {
+        String work = handedIn.get(student);
+        boolean isNewWork = !work.equals(latest.put(student, work));
+        if (isNewWork && decided.containsKey(student)) {
+            events.add("changed after a decision");
+        }
+        if (!isNewWork && !canBeGraded(work) && (hasMark(student) || isPresent(settledFor.get(student)))) {
+            return;
+        }
+        boolean hadDoubt = settledFor.remove(student) != null || open.contains(student);
+        decided.remove(student);
+        if (!canBeGraded(work)) {
+            open.add(student);
+            return;
+        }
+        open.remove(student);
+        Integer earlierTests = scoredWith.put(student, tests);
+        if (isNewWork || hadDoubt || !isPresent(earlierTests)) {
+            penalized.remove(student);
+        }
+    }
+
+    private void predictOutdated() {
+        for (int student = 0; student < NAMES.size(); student++) {
+            if (hasMark(student)) {
+                scoredWith.remove(student);
+            }
+            if (isOutdated(student)) {
+                outdated.add(student);
+                events.add(decided.containsKey(student) ? "decision expired" : "outdated");
+            } else if (outdated.remove(student) && tests != testsOfLastRun && isPresent(scoredWith.get(student))) {
+                events.add("outdated and undone");
+            }
+        }
+        testsOfLastRun = tests;
+    }
+
+    private boolean isOutdated(int student) {
+        boolean isKept = decided.containsKey(student) && isPresent(settledFor.get(student));
+        if (open.contains(student) || hasMark(student) || isKept) {
+            return false;
+        }
+        return scoredWith.containsKey(student) ? !isPresent(scoredWith.get(student)) : decided.containsKey(student);
+    }
+
+    private boolean hasMark(int student) {
+        return !decided.getOrDefault(student, "").isEmpty();
+    }
+
+    private boolean isPresent(Integer version) {
+        return version != null && version == tests;
+    }
+
     private void run(Map<String, String> files, List<String> decisions) throws IOException {
+        predictOutdated();
+        instructor.hiddenTests = Map.of("task_1", "version " + tests);
         instructor.decisions = decisions;
         // Other properties cover the refusal of a roster that lacks the last upload's marks.
         Files.deleteIfExists(instructor.upload());
         boolean succeeds = instructor.grade(roster(), files);
         instructor.regrades = true;
         awaitsImport = true;
-        assertThat(succeeds).as(output()).isEqualTo(open.isEmpty() && isStrangerListed == isStrangerSettled);
+        assertThat(succeeds).as(output())
+                .isEqualTo(open.isEmpty() && outdated.isEmpty() && isStrangerListed == isStrangerSettled);
         String doubts = instructor.lines().stream().dropWhile(line -> !line.startsWith("In doubt"))
                 .collect(Collectors.joining("\n"));
         for (int student = 0; student < NAMES.size(); student++) {
             assertThat(doubts.contains(id(student) + "=MARK")).as(output()).isEqualTo(open.contains(student));
+            assertThat(instructor.says("outdated", id(student))).as(output()).isEqualTo(outdated.contains(student));
         }
         for (int student : penalized) {
             events.add("penalty kept");

@@ -163,6 +163,24 @@ class DoubtsTest {
     }
 
     @Test
+    void aListInACommaSeparatedRosterIsNoDecimalNumber() throws IOException {
+        String roster = "ID,Groups,Lab\nben,\"1,2\",%s\n";
+        Map<String, String> files = Map.of("ben/A.java", "unclear");
+        instructor.grade(roster.formatted(""), files);
+        instructor.regrades = true;
+        instructor.decisions = List.of("ben=0.5");
+        instructor.grade(roster.formatted(""), files);
+        assertThat(instructor.upload()).hasContent(roster.formatted("0.5"));
+    }
+
+    @Test
+    void anAbsentStudentIsListedOnce() throws IOException {
+        assertThat(grade("", "", Map.of(ADA + "A.java", "50"))).isTrue();
+        assertThat(instructor.lines()).filteredOn(line -> line.contains("Ben Kim")).singleElement().asString()
+                .endsWith(" missing");
+    }
+
+    @Test
     void withoutARosterTheSheetHasTheMark() throws IOException {
         instructor.grade("", Map.of("ada/A.java", "unclear", "ben/A.java", "unclear"));
         instructor.regrades = true;

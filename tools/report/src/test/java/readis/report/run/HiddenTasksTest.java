@@ -87,7 +87,8 @@ class HiddenTasksTest {
         instructor.hiddenTests = Map.of("task_4", "second");
         assertThat(grade(THREE_SKIP, "task 4")).as("no run has listed this test").isFalse();
         roster = ROSTER.formatted(20, 25, 25, 25);
-        assertThat(grade(THREE_SKIP, "task 4")).isTrue();
+        assertThat(grade(THREE_SKIP, "task 4")).as("Dee's score is from the first test").isFalse();
+        assertThat(grade(Map.of("dee", SKIPS))).isTrue();
         assertThat(instructor.upload()).hasContent(roster);
     }
 
@@ -116,10 +117,26 @@ class HiddenTasksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {FAILS, SOLVES})
-    void aStoredResultCountsEvenForACorrectedTest(int work) throws IOException {
+    void aStoredResultIsNoEvidenceForACorrectedTest(int work) throws IOException {
         grade(Map.of("dee", work));
         instructor.hiddenTests = Map.of("task_4", "second");
-        assertThat(grade(THREE_SKIP)).isTrue();
+        assertThat(grade(THREE_SKIP)).isFalse();
+        assertThat(instructor.says("not graded ada; bob; cai", "has compiled for no submission")).isTrue();
+        assertThat(grade(THREE_SKIP, "dee")).as("nor is a score that the instructor keeps").isFalse();
+
+        instructor.hiddenTests = Map.of("task_4", "first");
+        assertThat(grade(THREE_SKIP)).as("the correction is undone").isTrue();
+    }
+
+    @Test
+    void aDecisionAboutATaskSettlesOnlyItsZeros() throws IOException {
+        grade(THREE_SKIP);
+        assertThat(grade(THREE_SKIP, "task 4")).isTrue();
+        instructor.grader = (_, _) -> {
+            throw new IOException("the disk is full");
+        };
+        assertThat(grade(Map.of("cai", SKIPS))).isFalse();
+        assertThat(instructor.says("not graded cai", "the disk is full")).isTrue();
     }
 
     @Test
@@ -174,6 +191,18 @@ class HiddenTasksTest {
         instructor.hiddenTests = Map.of("task_4", storedTest());
         assertThat(grade(THREE_SKIP)).isTrue();
         assertThat(instructor.upload()).hasContent(ROSTER.formatted(25, 25, 25, ""));
+    }
+
+    @Test
+    void theScoresOfAnOlderReleaseAreOutdatedWhileTheStoredHashDiffers() throws IOException {
+        restore("with-settled-task");
+        String stored = storedTest();
+        instructor.hiddenTests = Map.of("task_4", "second");
+        assertThat(grade(Map.of("dee", SOLVES))).isFalse();
+        assertThat(instructor.says("outdated ada; bob; cai", "Regrade")).isTrue();
+
+        instructor.hiddenTests = Map.of("task_4", stored);
+        assertThat(grade(Map.of("dee", SOLVES))).isTrue();
     }
 
     private String storedTest() throws IOException {

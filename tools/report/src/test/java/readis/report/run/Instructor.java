@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import readis.report.FileNames;
@@ -36,6 +37,7 @@ final class Instructor {
     Scaling scaling = Scaling.UNDECIDED;
     GradedWith with = PLAIN;
     Map<String, String> hiddenTests = Map.of();
+    String points = "";
     ClassRun.Grader grader = (student, card) -> grade(student, card, "");
     Consumer<String> listener = _ -> { };
     private final Path root;
@@ -78,9 +80,10 @@ final class Instructor {
         output.setLength(0);
         ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scaling, regrades, decisions, 1,
                 results());
+        GradedTasks tasks = new GradedTasks(hiddenTests, points);
         try (UnpackedExport unpacked = UnpackedExport.of(export)) {
-            return new ClassRun(work.columns(), hiddenTests, with, results(), listener.andThen(output::append))
-                    .run(options.list(unpacked, _ -> Map.of(), work, with), 1, grader);
+            return new ClassRun(work.columns(), tasks, with, results(), listener.andThen(output::append))
+                    .run(options.list(unpacked, _ -> Map.of(), work, tasks, with), 1, grader);
         }
     }
 
@@ -92,6 +95,11 @@ final class Instructor {
     boolean says(String start, String part) {
         return lines().stream().anyMatch(line -> (line.startsWith(start + " ") || line.startsWith(start + ":"))
                 && line.contains(part));
+    }
+
+    boolean saysMissing(String id) {
+        String pattern = "\\[\\d+/\\d+] " + Pattern.quote(id) + " (.* )?missing(: .*)?";
+        return lines().stream().anyMatch(line -> line.matches(pattern));
     }
 
     private Path results() {

@@ -37,13 +37,14 @@ class UploadTest {
         AtomicInteger score = new AtomicInteger(70);
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster), Optional.of(column),
                 results).outOf(100, scaling);
-        new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, output::append).run(list, 1, (student, card) -> {
-            if (student.name().equals("eve")) {
-                throw new IOException("the grader failed");
-            }
-            ReportFiles.write(new Report("suite", student.name(), "task", List.of(), "", ""), card);
-            return new ClassRun.Marks(List.of(score.getAndIncrement()), 100, "graded", List.of());
-        });
+        new ClassRun(List.of("a"), GradedTasks.FIXED, Instructor.PLAIN, results, output::append)
+                .run(list, 1, (student, card) -> {
+                    if (student.name().equals("eve")) {
+                        throw new IOException("the grader failed");
+                    }
+                    ReportFiles.write(new Report("suite", student.name(), "task", List.of(), "", ""), card);
+                    return new ClassRun.Marks(List.of(score.getAndIncrement()), 100, "graded", List.of());
+                });
         return results.resolve("upload/roster.csv");
     }
 
