@@ -189,7 +189,8 @@ final class HandoutCheck {
                 .map(fence -> fence.group(1)).toList();
         Sources.write(handout.resolve("samples/09a/exercise.properties"), fences.get(0));
         Sources.write(handout.resolve("samples/09a/src/test/java/readis/cluster/SameSlotTest.java"), fences.get(1));
-        String card = run(folder(course.exercise("09a")), List.of(("sh " + fences.getLast().strip()).split(" "))).output();
+        String card = run(folder(course.exercise("09a")), List.of(("sh " + fences.getLast().strip()).split(" ", -1)))
+                .output();
         if (!card.contains("cannot find symbol") || !card.contains("method same(")) {
             throw new KitException("the card lacks the compiler's error:\n" + card);
         }
