@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,9 +163,10 @@ class DoubtsTest {
         assertThat(instructor.upload()).hasContent(roster.formatted(mark));
     }
 
-    @Test
-    void aListInACommaSeparatedRosterIsNoDecimalNumber() throws IOException {
-        String roster = "ID,Groups,Lab\nben,\"1,2\",%s\n";
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"Groups | 1,2 |", "Groups | 10,11 |", "Sections | 10,11 | 3"})
+    void aListInACommaSeparatedRosterIsNoDecimalNumber(String heading, String bens, String adas) throws IOException {
+        String roster = "ID," + heading + ",Lab\nben,\"" + bens + "\",%s\nada," + Objects.toString(adas, "") + ",\n";
         Map<String, String> files = Map.of("ben/A.java", "unclear");
         instructor.grade(roster.formatted(""), files);
         instructor.regrades = true;
