@@ -3,16 +3,18 @@ package readis.kit;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.attribute.SourceFileAttribute;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Keeps Readis's tests and the graded tests away from a student's code, which could otherwise inherit a whole solution.
@@ -51,40 +53,81 @@ final class Harnesses {
         }
     }
 
+    /// Empty if none of the submission's files has been compiled to this class.
     private Optional<Path> source(ClassModel type) {
+        Optional<SourceFileAttribute> file = type.findAttribute(Attributes.sourceFile());
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
         String folder = type.thisClass().asInternalName().replaceFirst("[^/]*$", "");
-        return type.findAttribute(Attributes.sourceFile()).flatMap(file -> Stream.of(Sources.MAIN, Sources.TEST)
-                .map(root -> root + "/" + folder + file.sourceFile().stringValue())
-                .filter(submission.files()::containsKey).map(submission.files()::get).findFirst());
+        for (String root : List.of(Sources.MAIN, Sources.TEST)) {
+            String path = root + "/" + folder + file.get().sourceFile().stringValue();
+            if (submission.files().containsKey(path)) {
+                return Optional.of(submission.files().get(path));
+            }
+        }
+        return Optional.empty();
     }
 
     private List<CompileError> errors() {
-        List<String> named = Stream.concat(ALWAYS.stream(), submission.exercise().harnesses().stream())
+        Set<String> allowed = allowedClasses();
+        // A file with several classes may have the same error in each.
+        Set<CompileError> errors = new LinkedHashSet<>();
+        for (ClassModel type : own) {
+            Optional<String> forbidden = firstForbiddenClass(type, allowed);
+            if (forbidden.isPresent()) {
+                errors.add(error(source(type).orElseThrow(), forbidden.get()));
+            }
+        }
+        return List.copyOf(errors);
+    }
+
+    /// The harnesses, the test code in their signatures, and the student's own classes, by names such as `readis/seed/Seed`.
+    private Set<String> allowedClasses() {
+        List<String> harnesses = Stream.concat(ALWAYS.stream(), submission.exercise().harnesses().stream())
                 .map(name -> name.replace('.', '/')).toList();
-        Set<String> allowed = ClassFiles.reachable(named, this::testCode, ClassFiles::exposed).keySet().stream()
-                .map(ClassFiles::outermost).collect(Collectors.toCollection(HashSet::new));
+        Set<String> allowed = new HashSet<>();
+        for (String name : ClassFiles.reachable(harnesses, this::testCode, ClassFiles::exposed).keySet()) {
+            allowed.add(ClassFiles.outermost(name));
+        }
         own.forEach(type -> allowed.add(type.thisClass().asInternalName()));
-        return own.stream().flatMap(type -> ClassFiles.used(type).stream().map(ClassFiles::outermost)
-                .filter(name -> name.contains("/") && !allowed.contains(name) && testCode(name).isPresent()).limit(1)
-                .map(name -> error(source(type).orElseThrow(), name))).distinct().toList();
+        return allowed;
+    }
+
+    private Optional<String> firstForbiddenClass(ClassModel user, Set<String> allowed) {
+        for (String used : ClassFiles.used(user)) {
+            String name = ClassFiles.outermost(used);
+            boolean isInUnnamedPackage = !name.contains("/");
+            if (!isInUnnamedPackage && !allowed.contains(name) && testCode(name).isPresent()) {
+                return Optional.of(name);
+            }
+        }
+        return Optional.empty();
     }
 
     private CompileError error(Path file, String name) {
         List<String> harnesses = submission.exercise().harnesses().stream().map(StudentFile::simpleName).toList();
         // In the exercise's own folder, a helper that the student has added is among the graded tests.
         String remedy = graded.containsKey(name) ? ". If you wrote that class, move it into this file" : "";
-        return new CompileError(file.toString(), 0, 0, "%s %s. %s%s".formatted(name.replace('/', '.'), REFUSAL,
-                harnesses.isEmpty() ? "Do not use it" : "You may use " + String.join(", ", harnesses), remedy), "");
+        String advice = harnesses.isEmpty() ? "Do not use it" : "You may use " + String.join(", ", harnesses);
+        String message = "%s %s. %s%s".formatted(name.replace('/', '.'), REFUSAL, advice, remedy);
+        return new CompileError(file.toString(), 0, 0, message, "");
     }
 
     /// The class file, if it belongs to the graded tests, to the kit or to the tests of a module.
     private Optional<byte[]> testCode(String name) {
-        if (graded.containsKey(name) || !name.startsWith("readis/")) {
-            return Optional.ofNullable(graded.get(name));
+        if (graded.containsKey(name)) {
+            return Optional.of(graded.get(name));
         }
-        return Optional.ofNullable(ClassLoader.getSystemResource(name + ".class"))
-                .filter(url -> name.startsWith("readis/kit/")
-                        || ClassPath.hasTests(url.toString().replaceFirst("!?/" + Pattern.quote(name) + "\\.class$", "")))
-                .map(Sources::bytes);
+        if (!name.startsWith("readis/")) {
+            return Optional.empty();
+        }
+        URL file = ClassLoader.getSystemResource(name + ".class");
+        if (file == null) {
+            return Optional.empty();
+        }
+        String jarOrFolder = file.toString().replaceFirst("!?/" + Pattern.quote(name) + "\\.class$", "");
+        boolean isTestCode = name.startsWith("readis/kit/") || ClassPath.hasTests(jarOrFolder);
+        return isTestCode ? Optional.of(Sources.bytes(file)) : Optional.empty();
     }
 }

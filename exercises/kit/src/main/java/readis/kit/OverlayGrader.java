@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.ScoreCard.TaskResult;
-import readis.report.run.HiddenTasks;
+import readis.report.run.TaskNotes;
 
 /// Grades with those files of an overlay that compile with the student's code. A student who skips a hidden task lacks the
 /// method that its tests call, and that must cost no other task.
@@ -64,7 +64,7 @@ record OverlayGrader(Overlay overlay, Grader grader) {
         Set<Integer> needing = files.tasksThatNeed(file);
         for (int task : needing) {
             boolean isOwn = needing.size() == 1 || files.tasksTestedBy(file).equals(Set.of(task));
-            String trouble = (isOwn ? HiddenTasks.UNCOMPILED : SHARED_ERROR) + ": " + text;
+            String trouble = (isOwn ? TaskNotes.UNCOMPILED : SHARED_ERROR) + ": " + text;
             troubles.merge(task, trouble, (first, next) -> isOwn && first.startsWith(SHARED_ERROR) ? next : first);
         }
     }
@@ -74,9 +74,9 @@ record OverlayGrader(Overlay overlay, Grader grader) {
                 ? Stream.of(new TaskResult(task, List.of(), troubles.get(task.number())))
                 : ran.stream().filter(result -> result.task().equals(task))).toList();
         List<String> notes = new ArrayList<>();
-        all.stream().filter(result -> result.trouble().startsWith(HiddenTasks.UNCOMPILED))
+        all.stream().filter(result -> result.trouble().startsWith(TaskNotes.UNCOMPILED))
                 .forEach(result -> notes.add("Task %s did not run, because %s with your code."
-                        .formatted(result.task().number(), HiddenTasks.UNCOMPILED)));
+                        .formatted(result.task().number(), TaskNotes.UNCOMPILED)));
         doubt(all).ifPresent(reason -> notes.add("This score may be too low, because " + reason + "."));
         return new ScoreCard(exercise, all, List.of(), notes);
     }

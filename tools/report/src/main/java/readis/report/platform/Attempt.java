@@ -26,9 +26,11 @@ record Attempt(List<ExportedFile> files, List<String> notes, Optional<String> do
         String last = attempts.descendingKeySet().stream().filter(time -> !sources(attempts.get(time)).isEmpty()).findFirst()
                 .orElse(attempts.lastKey());
         List<ExportedFile> files = attempts.remove(last);
-        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt from %s: %s, from %s, was graded."
-                .formatted(time, attempts.higherKey(last) == null ? "the last one" : "the last one with source files", last))
-                .toList();
+        String graded = attempts.higherKey(last) == null ? "the last one" : "the last one with source files";
+        List<String> notes = new ArrayList<>();
+        for (String time : attempts.keySet()) {
+            notes.add("Ignored the attempt from %s: %s, from %s, was graded.".formatted(time, graded, last));
+        }
         return new Attempt(files, notes, leftBehind(attempts.values().stream().flatMap(List::stream).toList(), files));
     }
 

@@ -43,12 +43,22 @@ record Brightspace() implements Platform {
             return "";
         }
         int day = Integer.parseInt(time.group(time.group("before") == null ? "after" : "before"));
-        int hour = Integer.parseInt(time.group("hour"));
-        int hourOfDay = time.group("half") == null ? hour : hour % 12 + (time.group("half").equalsIgnoreCase("P") ? 12 : 0);
         String word = time.group("month").toUpperCase(Locale.ROOT);
-        return Stream.of(Month.values()).filter(month -> month.name().startsWith(word)).findFirst()
-                .map(month -> String.format(Locale.ROOT, "%s-%02d-%02d %02d:%s",
-                        time.group("year"), month.getValue(), day, hourOfDay, time.group("minute"))).orElse("");
+        for (Month month : Month.values()) {
+            if (month.name().startsWith(word)) {
+                return String.format(Locale.ROOT, "%s-%02d-%02d %02d:%s",
+                        time.group("year"), month.getValue(), day, hourOfDay(time), time.group("minute"));
+            }
+        }
+        return "";
+    }
+
+    private static int hourOfDay(Matcher time) {
+        int hour = Integer.parseInt(time.group("hour"));
+        if (time.group("half") == null) {
+            return hour;
+        }
+        return time.group("half").equalsIgnoreCase("P") ? hour % 12 + 12 : hour % 12;
     }
 
     /// Attempts that cannot be put in order stay apart. Those of a team may come from different members.

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import readis.report.ClassEntry;
 import readis.report.FileNames;
 import readis.report.Student;
@@ -89,8 +88,10 @@ public final class ClassFolder {
             group.forEach(file -> entries.remove(file.entry()));
             add(group.getFirst().name().platform().gradedAttempt(group));
         }
-        entries.removeIf(entry -> groups.values().stream()
-                .anyMatch(group -> group.getFirst().name().platform().isIndex(entry.encodedStudent())));
+        for (List<ExportedFile> group : groups.values()) {
+            Platform platform = group.getFirst().name().platform();
+            entries.removeIf(entry -> platform.isIndex(entry.encodedStudent()));
+        }
     }
 
     /// A class of one student with several zips or folders is more likely to be several students.
@@ -133,13 +134,18 @@ public final class ClassFolder {
         }
         List<String> authors = List.copyOf(students.keySet());
         for (ClassEntry document : documents) {
-            Student author = authors.stream().filter(name -> document.encodedStudent().startsWith(name)
-                            && document.encodedStudent().substring(name.length()).matches("([-_.]|%20).*"))
-                    .max(Comparator.comparingInt(String::length)).map(students::remove)
-                    .orElse(new Student(document.encodedStudent(), List.of(), List.of()));
-            add(new Student(author.encodedName(),
-                    Stream.concat(author.parts().stream(), Stream.of(Part.of(document.path()))).toList(), author.notes()));
+            Optional<String> name = authors.stream().filter(author -> isNamedAfter(document, author))
+                    .max(Comparator.comparingInt(String::length));
+            Student author = name.map(students::remove).orElse(new Student(document.encodedStudent(), List.of(), List.of()));
+            List<Part> parts = new ArrayList<>(author.parts());
+            parts.add(Part.of(document.path()));
+            add(new Student(author.encodedName(), List.copyOf(parts), author.notes()));
         }
+    }
+
+    private static boolean isNamedAfter(ClassEntry document, String author) {
+        String name = document.encodedStudent();
+        return name.startsWith(author) && name.substring(author.length()).matches("([-_.]|%20).*");
     }
 
     private void add(Student student) throws IOException {

@@ -36,17 +36,28 @@ public final class MatchingRules {
         this.gradebook = gradebook;
         index = new NameIndex(gradebook);
         List<Column> columns = gradebook.table().columns().map(one -> Column.of(gradebook.table(), index, one)).toList();
-        List<Label> all = Label.of(students, label -> !index.students(label).isEmpty()
-                || columns.stream().anyMatch(column -> !column.find(label).isEmpty()));
+        List<Label> all = Label.of(students, label -> isInRoster(label, columns));
         for (int i = 0; i < students.size(); i++) {
             labels.put(students.get(i), all.get(i));
         }
         other = OtherColumn.of(gradebook, index, columns, all);
+        findNumberColumns(all);
+    }
+
+    private void findNumberColumns(List<Label> all) {
         Map<Platform, Map<Label, List<Row>>> named = new HashMap<>();
-        all.stream().filter(this::hasStudentsNumber).forEach(label ->
-                named.computeIfAbsent(label.platform(), _ -> new LinkedHashMap<>()).put(label, byName(label)));
-        named.forEach((platform, rows) ->
-                NumberColumn.find(gradebook, platform, rows).ifPresent(column -> numbers.put(platform, column)));
+        for (Label label : all) {
+            if (hasStudentsNumber(label)) {
+                named.computeIfAbsent(label.platform(), _ -> new LinkedHashMap<>()).put(label, byName(label));
+            }
+        }
+        for (Platform platform : named.keySet()) {
+            NumberColumn.find(gradebook, platform, named.get(platform)).ifPresent(column -> numbers.put(platform, column));
+        }
+    }
+
+    private boolean isInRoster(Label label, List<Column> columns) {
+        return !index.students(label).isEmpty() || columns.stream().anyMatch(column -> !column.find(label).isEmpty());
     }
 
     Match match(Student student) {
@@ -60,6 +71,7 @@ public final class MatchingRules {
                 .orElseGet(() -> anythingElseIsNoOnes(clues));
     }
 
+    /// Canvas's `anon_7Xk2p_77001_HashSlot.java` has neither a name nor an ID.
     private static Optional<Match> anonymousWorkIsNoOnes(Student student) {
         if (!Canvas.isAnonymous(student)) {
             return Optional.empty();
@@ -68,7 +80,8 @@ public final class MatchingRules {
                 "Canvas's anonymous grading hides who submitted it. Turn that off, and export both files again."));
     }
 
-    /// Two parts of the label point at different students.
+    /// Two parts of the label point at different students. Canvas's `lovelaceada_1043_77001_HashSlot.java` has Ada's name,
+    /// but 1043 is Bob's ID.
     private Optional<Match> contradictoryLabelIsNoOnes(Clues clues) {
         Label label = clues.label();
         Optional<Match> withinTheName = label.names().size() == 1 ? Optional.empty()
@@ -76,12 +89,14 @@ public final class MatchingRules {
         return withinTheName.or(() -> contradiction(clues.named(), "its number", clues.numbered()));
     }
 
-    /// The roster has the platform's numbers, but not this one.
+    /// The roster has the platform's numbers, but not this one. `lovelaceada_2099_77001_HashSlot.java` is from a namesake
+    /// of Ada's, if Canvas's column `ID` has no 2099.
     private static Optional<Match> unknownNumberIsNoOnes(Clues clues) {
         boolean applies = clues.numbered().isEmpty() && clues.column().filter(NumberColumn::hasEveryStudent).isPresent();
         return applies ? Optional.of(Match.none(NO_STUDENT)) : Optional.empty();
     }
 
+    /// Moodle's `Otters_7_assignsubmission_file` is the work of every student whose group is `Otters`.
     private Optional<Match> teamsNameIsEveryMembers(Clues clues) {
         if (!isTeam(clues.label())) {
             return Optional.empty();
@@ -89,7 +104,8 @@ public final class MatchingRules {
         return Optional.of(Match.of(clues.named(), "by the column " + other.headings(gradebook)));
     }
 
-    /// The name must agree, or the column be trusted.
+    /// The name must agree, or the column be trusted. Moodle's `Ada Lovelace_1042_assignsubmission_file` is the work of
+    /// the worksheet's `Participant 1042`, even if two students have that name.
     private Optional<Match> studentsNumberIsThatStudents(Clues clues) {
         if (clues.numbered().isEmpty()) {
             return Optional.empty();
@@ -109,6 +125,7 @@ public final class MatchingRules {
                 : match.but("only the number matches. It may be a team's number, or a coincidence."));
     }
 
+    /// Brightspace's `1042-9034 - Ada Lovelace - Mar 1, 2026 545 PM` is Ada's, although its gradebook lacks the 1042.
     private Optional<Match> uniqueNameIsThatStudents(Clues clues) {
         if (clues.named().size() != 1) {
             return Optional.empty();
@@ -117,6 +134,7 @@ public final class MatchingRules {
         return Optional.of(platform.matchByName(gradebook, clues.named().getFirst(), clues.column().isPresent()));
     }
 
+    /// The same folder is no one's if the roster has two students called Ada Lovelace, or none.
     private Match anythingElseIsNoOnes(Clues clues) {
         return clues.named().isEmpty() ? Match.none(NO_STUDENT)
                 : Match.oneOf(clues.named(), "It matches several students: %s.".formatted(gradebook.ids(clues.named())));
@@ -168,8 +186,11 @@ public final class MatchingRules {
         if (knowsNoName && Moodle.seemAnonymous(List.copyOf(labels.values())) && !Moodle.isWorksheet(gradebook.table())) {
             return "Moodle's folders seem to be anonymous. Use the assignment's grading worksheet as the roster. ";
         }
-        return (!gradebook.nameColumns().isEmpty() ? "" : "The roster has no names. Export it again with names "
-                + "(on Brightspace, select Last Name and First Name under User Details). ")
-                + "An unknown name may be a team's. " + TEAMS + " ";
+        String teams = "An unknown name may be a team's. " + TEAMS + " ";
+        if (gradebook.nameColumns().isEmpty()) {
+            return "The roster has no names. Export it again with names "
+                    + "(on Brightspace, select Last Name and First Name under User Details). " + teams;
+        }
+        return teams;
     }
 }

@@ -1,7 +1,9 @@
 package readis.report.platform;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import readis.report.platform.Table.Row;
 
 /// Moodle numbers teams as it does students, so `Team Blue_2` has the number of participant 2. Only the names can show that
@@ -23,9 +25,14 @@ record MoodleNumbers(Gradebook gradebook, Map<Label, Row> rows) {
     /// Every name is garbled, and the roster has enough groups whose names `unzip` would garble.
     private boolean mayBeGarbledGroups() {
         Table table = gradebook.table();
-        return names().stream().allMatch(name -> name.matches(GARBLED))
-                && table.columns().filter(table::isCalledGroup).anyMatch(column ->
-                        table.cells(column).filter(cell -> shape(cell).contains("?")).distinct().count() >= rows.size());
+        if (!names().stream().allMatch(name -> name.matches(GARBLED))) {
+            return false;
+        }
+        return table.columns().filter(table::isCalledGroup).anyMatch(column -> namesThatGarble(column) >= rows.size());
+    }
+
+    private long namesThatGarble(int column) {
+        return gradebook.table().cells(column).filter(cell -> shape(cell).contains("?")).distinct().count();
     }
 
     private boolean mostResembleTheirStudents() {
@@ -49,8 +56,9 @@ record MoodleNumbers(Gradebook gradebook, Map<Label, Row> rows) {
 
     private boolean shareAWord() {
         List<String> names = names();
-        return gradebook.table().rows().size() > 1 && Label.words(shape(names.getFirst())).stream()
-                .anyMatch(word -> names.stream().allMatch(name -> Label.words(name).contains(word)));
+        Set<String> shared = new HashSet<>(Label.words(shape(names.getFirst())));
+        names.forEach(name -> shared.retainAll(Label.words(name)));
+        return gradebook.table().rows().size() > 1 && !shared.isEmpty();
     }
 
     /// The numbers are too many or too long to be in the roster by chance.

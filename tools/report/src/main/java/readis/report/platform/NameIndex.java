@@ -71,17 +71,28 @@ final class NameIndex {
             return List.of();
         }
         String initial = words.getFirst().substring(0, 1);
-        String shortened = words.getFirst() + words.getLast().charAt(0);
-        List<String> similar = usernames.keySet().stream()
-                .filter(username -> (username.startsWith(initial) && username.contains(words.getLast()))
-                        || username.startsWith(words.getLast()) || username.startsWith(shortened)).toList();
-        return !similar.contains(initial + words.getLast()) && !similar.contains(String.join("", words)) ? List.of()
-                : similar.stream().flatMap(username -> usernames.get(username).stream()).distinct().toList();
+        List<String> similar = usernames.keySet().stream().filter(username -> couldSpell(username, words)).toList();
+        if (!similar.contains(initial + words.getLast()) && !similar.contains(String.join("", words))) {
+            return List.of();
+        }
+        return similar.stream().flatMap(username -> usernames.get(username).stream()).distinct().toList();
+    }
+
+    private static boolean couldSpell(String username, List<String> words) {
+        String first = words.getFirst();
+        String last = words.getLast();
+        boolean hasInitialAndLastName = username.startsWith(first.substring(0, 1)) && username.contains(last);
+        return hasInitialAndLastName || username.startsWith(last) || username.startsWith(first + last.charAt(0));
     }
 
     private Map<String, List<Row>> ids(List<Integer> columns) {
-        return index(row -> columns.stream().map(row::cell).flatMap(id -> Stream.of(id, id.replaceFirst("@.*", "")))
-                .map(NameIndex::comparable));
+        return index(row -> idsIn(row, columns));
+    }
+
+    /// An address also counts without its domain.
+    private static Stream<String> idsIn(Row row, List<Integer> columns) {
+        return columns.stream().map(row::cell).flatMap(id -> Stream.of(id, id.replaceFirst("@.*", "")))
+                .map(NameIndex::comparable);
     }
 
     /// Brightspace puts `#` before an ID, spreadsheets drop leading zeros, and a folder's name cannot have a slash.

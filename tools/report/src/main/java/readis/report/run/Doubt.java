@@ -2,98 +2,147 @@ package readis.report.run;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import readis.report.platform.ClassRow;
 
-/// A submission that a run has listed as in doubt, as `doubts.json` stores it.
+/// A submission or a score that a run has listed as in doubt, and what has become of that. [DoubtRules] says how the state
+/// changes, and [DoubtsFile] stores it.
 ///
-/// @param student as in `grades.csv`
-/// @param submission the hash of its [Contents]; empty if an older release has not recorded it
-/// @param reason why it is in doubt, and what to do; null in the files of older releases
-/// @param candidateFor the unmatched row that has one of this student's several submissions; otherwise null
-/// @param decision the mark that `--settle` has given, or empty if it has given none; null without a decision
+/// @param student the ID in `grades.csv`, which an unmatched submission has too
+/// @param submission the hash of its [Contents]
 /// @param files the names that the course platform has given to the submission's files, encoded as in a URI. They say
 ///     where the card goes
-/// @param settledFor the [GradedTasks#version] for which it is settled; null while it is open
-record Doubt(String student, String submission, String reason, String candidateFor, boolean isSettled, String decision,
-        List<String> files, Kind kind, String settledFor) {
+record Doubt(String student, Kind kind, State state, String submission, Reason reason, List<String> files) {
 
-    enum Kind {
-        /// The submission has no score, or no student. Older releases had no other kind.
-        NO_MARK,
-        /// See [OutdatedScores].
-        OUTDATED
+    /// In the place of a hash that an older release has not recorded. The doubt is then about any submission.
+    static final String ANY_SUBMISSION = "";
+
+    sealed interface Kind {
     }
 
-    Doubt {
-        kind = kind == null ? Kind.NO_MARK : kind;
-        files = files == null ? List.of() : files;
+    /// The student's submission has got no score.
+    record Ungraded() implements Kind {
     }
 
+    /// The submission is no student's.
+    record Unmatched() implements Kind {
+    }
+
+    /// The student has several submissions, so each is unmatched. See [UnmatchedSubmissions].
+    ///
+    /// @param unmatched the ID of one of them
+    record Candidate(String unmatched) implements Kind {
+    }
+
+    /// The student's score or decision is from other tests. See [OutdatedScores].
+    record Outdated() implements Kind {
+    }
+
+    /// Every state but [Open] is *settled*, for the [GradedTasks#version] in its `tests`. [Kept] and [Marked] are the
+    /// instructor's *decisions*.
+    sealed interface State {
+    }
+
+    record Open() implements State {
+    }
+
+    /// The student has got a score, or the unmatched submission has been assigned.
+    record Resolved(String tests) implements State {
+    }
+
+    /// By `--settle ID`: the cell stays as it is.
+    record Kept(String tests) implements State {
+    }
+
+    /// By `--settle ID=MARK`.
+    record Marked(String mark, String tests) implements State {
+    }
+
+    /// Why it is in doubt, and what to do.
+    ///
+    /// @param tasks the [HiddenTasks] for whose doubt the score was withheld, such as `task 4`
+    record Reason(String text, Set<String> tasks) {
+
+        static Reason of(String text) {
+            return new Reason(text, TaskNotes.tasksInDoubt(text));
+        }
+    }
+
+    /// The open doubt about a submission that has no score, or no student.
     static Doubt open(String student, String submission, String reason, List<String> files) {
-        return new Doubt(student, submission, reason, null, false, null, files, Kind.NO_MARK, null);
+        return new Doubt(student, kindFor(student), new Open(), submission, Reason.of(reason), files);
+    }
+
+    static Kind kindFor(String student) {
+        return ClassRow.isUnmatchedId(student) ? new Unmatched() : new Ungraded();
     }
 
     static Doubt candidate(String student, Doubt unmatched) {
-        return new Doubt(student, unmatched.submission, unmatched.reason, unmatched.student, false, null, List.of(),
-                Kind.NO_MARK, null);
+        Kind kind = new Candidate(unmatched.student);
+        return new Doubt(student, kind, new Open(), unmatched.submission, unmatched.reason, List.of());
     }
 
     static Doubt outdated(String student, String submission) {
-        return new Doubt(student, submission, OutdatedScores.REASON, null, false, null, List.of(), Kind.OUTDATED, null);
+        return new Doubt(student, new Outdated(), new Open(), submission, Reason.of(OutdatedScores.REASON), List.of());
     }
 
-    /// Settled by a score, or by finding the author.
-    Doubt resolved(String tests) {
-        return new Doubt(student, submission, reason, candidateFor, true, null, files, kind, tests);
+    Doubt with(State next) {
+        return new Doubt(student, kind, next, submission, reason, files);
     }
 
-    Doubt decided(String mark, String tests) {
-        return new Doubt(student, submission, reason, candidateFor, true, mark, files, kind, tests);
+    boolean isOpen() {
+        return state instanceof Open;
     }
 
-    Doubt settledLike(Doubt settled) {
-        return new Doubt(student, submission, reason, candidateFor, true, settled.decision, files, kind, settled.settledFor);
+    boolean isResolved() {
+        return state instanceof Resolved;
     }
 
-    /// Older releases have not recorded for which tests a doubt is settled.
-    Doubt assuming(String tests) {
-        return !isSettled || settledFor != null ? this
-                : new Doubt(student, submission, reason, candidateFor, true, decision, files, kind, tests);
+    boolean isDecided() {
+        return state instanceof Kept || state instanceof Marked;
     }
 
-    /// A score, or a decision to keep the cell, settles a doubt only for the tests of its time. The instructor's own mark
-    /// depends on no test, and neither does the author of a submission.
-    boolean appliesTo(String tests) {
-        return !isSettled || mark().isPresent() || isUnmatched() || tests.equals(settledFor);
+    /// The instructor's mark.
+    Optional<String> mark() {
+        return state instanceof Marked marked ? Optional.of(marked.mark()) : Optional.empty();
+    }
+
+    /// Whether the state still holds in a run with these tests. A score, or a decision to keep the cell, settles a doubt
+    /// only for the tests of its time. The instructor's own mark depends on no test, and neither does the author of a
+    /// submission.
+    boolean holdsFor(String tests) {
+        if (isUnmatched()) {
+            return true;
+        }
+        return switch (state) {
+            case Open _, Marked _ -> true;
+            case Resolved resolved -> resolved.tests().equals(tests);
+            case Kept kept -> kept.tests().equals(tests);
+        };
+    }
+
+    boolean isUnmatched() {
+        return kind instanceof Unmatched;
+    }
+
+    boolean isCandidate() {
+        return kind instanceof Candidate;
     }
 
     boolean isOutdated() {
-        return kind == Kind.OUTDATED;
+        return kind instanceof Outdated;
     }
 
     /// The student's line and card then stay as they are.
     boolean keepsOutdatedScore() {
-        return isOutdated() && isDecided() && mark().isEmpty();
+        return isOutdated() && state instanceof Kept;
     }
 
-    /// Whether the student's score was withheld for the doubt about this task, such as `task 4`.
-    boolean isAbout(String task) {
-        return reason.contains(HiddenTasks.reason(task));
+    boolean isAboutSubmission(String hash) {
+        return isAboutAnySubmission() || submission.equals(hash);
     }
 
-    boolean isDecided() {
-        return decision != null;
-    }
-
-    Optional<String> mark() {
-        return Optional.ofNullable(decision).filter(mark -> !mark.isEmpty());
-    }
-
-    boolean isOwn() {
-        return candidateFor == null;
-    }
-
-    boolean isUnmatched() {
-        return student.startsWith(ClassRow.UNMATCHED);
+    boolean isAboutAnySubmission() {
+        return submission.equals(ANY_SUBMISSION);
     }
 }

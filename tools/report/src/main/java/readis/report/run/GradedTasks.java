@@ -28,7 +28,7 @@ public record GradedTasks(Map<String, String> hiddenTests, String settings) {
     /// @param hadNoOverlay whether the results say that their last run had none
     String versionOfOlderRelease(Map<String, HiddenTask> stored, boolean hadNoOverlay) {
         Map<String, String> earlier = new TreeMap<>(hadNoOverlay ? Map.of() : hiddenTests);
-        stored.forEach((name, task) -> earlier.put(HiddenTasks.column(name), task.test()));
+        stored.forEach((name, task) -> earlier.put(TaskNotes.column(name), task.test()));
         return new GradedTasks(earlier, settings).version();
     }
 }

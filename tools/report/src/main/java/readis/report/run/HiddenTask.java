@@ -14,6 +14,14 @@ record HiddenTask(String test, State state, String error) {
         SETTLED
     }
 
+    static HiddenTask compiled(String test) {
+        return new HiddenTask(test, State.COMPILED, "");
+    }
+
+    boolean isInDoubt() {
+        return state == State.IN_DOUBT;
+    }
+
     boolean isComplete() {
         return test != null && state != null && error != null;
     }

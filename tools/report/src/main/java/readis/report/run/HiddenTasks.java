@@ -1,99 +1,127 @@
 package readis.report.run;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import readis.report.run.ClassRun.Marks;
 import readis.report.run.GradeSheet.Line;
-import readis.report.run.HiddenTask.State;
 
 /// The doubt about a hidden task whose test compiles for no submission. Either the whole class has skipped the task, or the
 /// test calls a method that the task's text does not ask for, and only the instructor can tell which.
 ///
+/// **A task is in doubt if its test has failed to compile for three submissions, and has compiled for none.** The doubt ends
+/// when the test compiles for one, or by `--settle 'task 4'`. Both hold until that task's test changes. While a task is in
+/// doubt, a run gives no score to a student for whom its test does not compile.
+///
 /// @param columns the heading of each task's column, such as `task_4`
-/// @param tests by column, the hash of each hidden task's test
-public record HiddenTasks(List<String> columns, Map<String, String> tests) {
-
-    /// A result's note has this between `Task 4: ` and the compiler's error. Stored results have it too, so it must stay.
-    public static final String UNCOMPILED = "a hidden test does not compile";
+/// @param outcomes those of this run
+/// @param fresh the lines of those outcomes
+/// @param stored the earlier lines that stay, if the present tests gave their scores. Others are no evidence
+record HiddenTasks(List<String> columns, List<Outcome> outcomes, List<Line> fresh, List<Line> stored) {
 
     /// Two students can skip the same task.
     private static final int MIN_SUBMISSIONS = 3;
 
-    /// Why a student is not graded. Stored doubts are recognized by this text.
-    ///
-    /// @param task such as `task 4`
-    static String reason(String task) {
-        return "The hidden test of %s has compiled for no submission.".formatted(task);
+    /// What the earlier runs and this run's decisions say about a task's present test.
+    private enum Known {
+        /// It has compiled, or its zeros are accepted.
+        CLEARED,
+        IN_DOUBT,
+        /// Another version of the test is in doubt.
+        CORRECTED,
+        NOTHING
     }
 
-    /// What is known about each task after this run.
+    /// The state of each task after this run.
     ///
     /// @param before by task, with this run's decisions
-    /// @param fresh the lines of this run's results
-    /// @param stored the earlier lines that stay, if the present tests gave their scores. Others are no evidence
-    Map<String, HiddenTask> after(Map<String, HiddenTask> before, List<Outcome> outcomes, List<Line> fresh,
-            List<Line> stored) {
+    /// @param tests by column, the hash of each hidden task's present test
+    Map<String, HiddenTask> after(Map<String, HiddenTask> before, Map<String, String> tests) {
         Map<String, HiddenTask> tasks = new TreeMap<>(before);
-        tests.forEach((column, test) -> {
-            String task = task(column);
-            HiddenTask known = before.get(task);
-            boolean wasInDoubt = known != null && known.state() == State.IN_DOUBT;
-            if (known != null && !wasInDoubt && known.test().equals(test)) {
-                return;
-            }
-            // An older release may have stored results of an earlier test beside its doubt about the present one.
-            boolean isListed = wasInDoubt && known.test().equals(test);
-            boolean hasCompiledBefore = !isListed && anyHasCompiled(stored, column);
-            if (anyHasCompiled(fresh, column) || (wasInDoubt && hasCompiledBefore)) {
-                tasks.put(task, new HiddenTask(test, State.COMPILED, ""));
-            } else if (wasInDoubt || (!hasCompiledBefore
-                    && countUncompiled(Stream.concat(fresh.stream(), stored.stream()), task) >= MIN_SUBMISSIONS)) {
-                outcomes.stream().flatMap(outcome -> error(outcome, task).stream()).findFirst()
-                        .ifPresent(error -> tasks.put(task, new HiddenTask(test, State.IN_DOUBT, error)));
-            }
-        });
+        for (Map.Entry<String, String> test : tests.entrySet()) {
+            String task = TaskNotes.task(test.getKey());
+            Known known = before.containsKey(task) ? known(before.get(task), test.getValue()) : Known.NOTHING;
+            newState(task, test.getValue(), known).ifPresent(state -> tasks.put(task, state));
+        }
         return tasks;
     }
 
-    /// Turns the score into `not graded` if it has a 0 for a task that is in doubt.
+    private static Known known(HiddenTask earlier, String test) {
+        boolean isSameTest = earlier.test().equals(test);
+        if (earlier.isInDoubt()) {
+            return isSameTest ? Known.IN_DOUBT : Known.CORRECTED;
+        }
+        return isSameTest ? Known.CLEARED : Known.NOTHING;
+    }
+
+    /// Empty if the task's state stays as it is.
+    private Optional<HiddenTask> newState(String task, String test, Known known) {
+        Optional<HiddenTask> compiled = Optional.of(HiddenTask.compiled(test));
+        if (known != Known.CLEARED && anyHasCompiled(fresh, task)) {
+            return compiled;
+        }
+        return switch (known) {
+            case CLEARED -> Optional.empty();
+            // The stored lines do not count here: an older release may have kept those of an earlier test beside its doubt.
+            case IN_DOUBT -> doubt(task, test);
+            case CORRECTED -> anyHasCompiled(stored, task) ? compiled : doubt(task, test);
+            case NOTHING -> isEnoughForADoubt(task) ? doubt(task, test) : Optional.empty();
+        };
+    }
+
+    private boolean isEnoughForADoubt(String task) {
+        return !anyHasCompiled(stored, task) && countUncompiled(task) >= MIN_SUBMISSIONS;
+    }
+
+    /// Empty unless the test has failed to compile in this run, because the doubt shows the compiler's error.
+    private Optional<HiddenTask> doubt(String task, String test) {
+        for (Outcome outcome : outcomes) {
+            Map<String, String> errors = outcome.marks().compileErrors();
+            if (errors.containsKey(task)) {
+                return Optional.of(new HiddenTask(test, HiddenTask.State.IN_DOUBT, errors.get(task)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean anyHasCompiled(List<Line> lines, String task) {
+        return lines.stream().anyMatch(line -> compilation(line, task) == Line.Compilation.COMPILED);
+    }
+
+    /// A team's submission counts once.
+    private int countUncompiled(String task) {
+        List<Line> lines = new ArrayList<>(fresh);
+        lines.addAll(stored);
+        Set<String> submissions = new HashSet<>();
+        for (Line line : lines) {
+            if (compilation(line, task) == Line.Compilation.FAILED) {
+                submissions.add(line.submissionOrId());
+            }
+        }
+        return submissions.size();
+    }
+
+    private Line.Compilation compilation(Line line, String task) {
+        return line.compilation(task, columns.indexOf(TaskNotes.column(task)));
+    }
+
+    /// Turns the score into `not graded` if the test of a task that is in doubt has not compiled for the student.
     static Outcome withhold(Outcome outcome, Map<String, HiddenTask> tasks) {
-        List<String> reasons = tasks.keySet().stream()
-                .filter(task -> tasks.get(task).state() == State.IN_DOUBT && error(outcome, task).isPresent())
-                .map(HiddenTasks::reason).toList();
+        Set<String> uncompiled = outcome.marks().compileErrors().keySet();
+        List<String> reasons = new ArrayList<>();
+        for (Map.Entry<String, HiddenTask> task : tasks.entrySet()) {
+            if (task.getValue().isInDoubt() && uncompiled.contains(task.getKey())) {
+                reasons.add(TaskNotes.reason(task.getKey()));
+            }
+        }
+        if (reasons.isEmpty()) {
+            return outcome;
+        }
         // That a score has once ended a doubt about this submission says nothing about the present test.
-        Optional<Doubt> doubt = outcome.doubt().filter(listed -> !listed.isSettled() || listed.isDecided());
-        return reasons.isEmpty() ? outcome : new Outcome(outcome.row(), Marks.none(GradeSheet.NOT_GRADED, reasons),
-                outcome.earlier(), outcome.round(), doubt);
-    }
-
-    private boolean anyHasCompiled(List<Line> lines, String column) {
-        return lines.stream().anyMatch(line -> line.hasPoints(columns.indexOf(column))
-                || (line.status().matches("graded|timeout") && !line.notes().contains(note(task(column)))));
-    }
-
-    /// A team counts once.
-    private static long countUncompiled(Stream<Line> lines, String task) {
-        return lines.filter(line -> line.notes().contains(note(task)))
-                .map(line -> line.submission().isEmpty() ? line.id() : line.submission()).distinct().count();
-    }
-
-    private static Optional<String> error(Outcome outcome, String task) {
-        return outcome.marks().notes().stream().filter(note -> note.startsWith(note(task))).findFirst()
-                .map(note -> note.substring(note(task).length()).replaceFirst("\\.$", ""));
-    }
-
-    private static String note(String task) {
-        return "%s: %s: ".formatted(task.replace("task", "Task"), UNCOMPILED);
-    }
-
-    private static String task(String column) {
-        return column.replace('_', ' ');
-    }
-
-    static String column(String task) {
-        return task.replace(' ', '_');
+        return outcome.with(Marks.none(Status.NOT_GRADED, reasons)).withoutResolvedDoubt();
     }
 }

@@ -3,7 +3,6 @@ package readis.report.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import readis.report.platform.ClassRow;
 import readis.report.run.ScoreOrigins.Origin;
 
 /// The doubt about a stored score after the hidden tests or the points have changed.
@@ -19,9 +18,10 @@ record OutdatedScores(DoubtHistory history, ScoreOrigins origins, String tests) 
 
     static final String REASON = "The hidden tests or the points have changed since the student's score or your decision.";
 
-    List<Doubt> in(ClassList list) {
+    /// An open doubt for each of these students whose score or decision is from other tests.
+    List<Doubt> among(List<String> students) {
         List<Doubt> doubts = new ArrayList<>();
-        for (String student : students(list)) {
+        for (String student : students) {
             if (isOutdated(student)) {
                 String submission = origins.origin(student).map(Origin::submission).orElse(ScoreOrigins.UNKNOWN_SUBMISSION);
                 doubts.add(Doubt.outdated(student, submission));
@@ -30,30 +30,25 @@ record OutdatedScores(DoubtHistory history, ScoreOrigins origins, String tests) 
         return doubts;
     }
 
-    /// Those of the roster, or else all. A student who has left the roster gets no mark, and is checked on returning.
-    private static List<String> students(ClassList list) {
-        List<String> students = new ArrayList<>();
-        for (ClassRow row : list.rows) {
-            if (!row.isUnmatched()) {
-                students.add(row.idInSheet());
-            }
-        }
-        if (list.matching.isEmpty() && list.earlier.isPresent()) {
-            list.earlier.get().others().forEach(line -> students.add(line.id()));
-        }
-        return students;
-    }
-
     private boolean isOutdated(String student) {
-        Optional<Doubt> latest = history.latest(student);
-        boolean isListedAlready = latest.isPresent() && !latest.get().isSettled();
-        if (isListedAlready || origins.hasScoreFrom(student, tests)) {
+        if (origins.hasScoreFrom(student, tests)) {
             return false;
         }
-        Optional<Doubt> decision = latest.filter(Doubt::isDecided);
-        if (decision.isPresent()) {
-            return !decision.get().appliesTo(tests);
+        boolean hasScoreFromOtherTests = origins.origin(student).isPresent();
+        Optional<Doubt> latest = history.latest(student);
+        if (latest.isEmpty()) {
+            return hasScoreFromOtherTests;
         }
-        return origins.origin(student).isPresent();
+        return switch (latest.get().state()) {
+            // The student is listed already.
+            case Doubt.Open _ -> false;
+            case Doubt.Resolved _ -> hasScoreFromOtherTests;
+            case Doubt.Kept _, Doubt.Marked _ -> !latest.get().holdsFor(tests);
+        };
+    }
+
+    /// Without the open doubts of this kind, which the last run has left for `--settle` to name.
+    static List<Doubt> withoutOpenOnes(List<Doubt> doubts) {
+        return doubts.stream().filter(doubt -> !(doubt.isOutdated() && doubt.isOpen())).toList();
     }
 }

@@ -51,12 +51,11 @@ record ScoreOrigins(String lastTests, Map<String, Origin> scores) {
     }
 
     /// Adds the scores of a run with these `tests`.
-    ScoreOrigins after(List<Outcome> outcomes, String tests) {
+    ScoreOrigins after(List<Finding> findings, String tests) {
         Map<String, Origin> all = new TreeMap<>(scores);
-        for (Outcome outcome : outcomes) {
-            if (outcome.marks().exist()) {
-                String submission = Contents.of(outcome.row().work().orElseThrow()).hash();
-                all.put(outcome.row().idInSheet(), new Origin(tests, submission));
+        for (Finding finding : findings) {
+            if (finding.hasScore()) {
+                all.put(finding.student(), new Origin(tests, finding.submission()));
             }
         }
         return new ScoreOrigins(tests, all);

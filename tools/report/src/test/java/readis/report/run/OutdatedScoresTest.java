@@ -115,7 +115,7 @@ class OutdatedScoresTest {
         instructor.work = new ClassList.Work(List.of("task_4"), 10, Optional.empty());
         instructor.with = new GradedWith("hidden", 1, "", false);
         instructor.points = "4 10 20 []\n";
-        instructor.hiddenTests = Map.of("task_4", DoubtHistory.read(folder.resolve("marks/doubts.json")).tasks()
+        instructor.hiddenTests = Map.of("task_4", DoubtsFile.read(folder.resolve("marks/doubts.json")).tasks()
                 .get("task 4").test());
         instructor.grader = (_, _) -> new ClassRun.Marks(List.of(10), 10, "graded", List.of());
 
