@@ -27,6 +27,8 @@ final class Rounds {
     final Map<Person, Integer> exported = new HashMap<>();
     final Map<Person, String> cells = new HashMap<>();
     final Map<Person, Result> results = new HashMap<>();
+    /// The earlier scores of the students whom a run of this round has shown as settled. The round returns their cards too.
+    final Map<Person, Integer> settledInRound = new HashMap<>();
     private final Map<Person, Integer> handedIn = new HashMap<>();
     /// The scores that the runs with the current roster have given.
     private final Map<Person, Integer> scoresInRound = new HashMap<>();
@@ -60,6 +62,7 @@ final class Rounds {
             lastRoster = Map.copyOf(cells);
             resultsBeforeRound = Map.copyOf(results);
             scoresInRound.clear();
+            settledInRound.clear();
         }
     }
 
