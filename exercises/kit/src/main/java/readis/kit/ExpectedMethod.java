@@ -16,7 +16,7 @@ sealed interface ExpectedMethod {
 
     String MARKS_A_TEST = ".*/(Task|Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Property|Example);";
 
-    /// @param test one that has run, as `Class.method`
+    /// Whether it is this test, which has run and is given as `Class.method`.
     boolean matches(String test);
 
     /// For the instructor.
