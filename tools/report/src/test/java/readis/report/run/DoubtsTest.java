@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,6 +161,25 @@ class DoubtsTest {
         instructor.decisions = List.of("ben=0,5");
         instructor.grade(roster.formatted(""), files);
         assertThat(instructor.upload()).hasContent(roster.formatted(mark));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"Groups | 1,2 |", "Groups | 10,11 |", "Sections | 10,11 | 3"})
+    void aListInACommaSeparatedRosterIsNoDecimalNumber(String heading, String bens, String adas) throws IOException {
+        String roster = "ID," + heading + ",Lab\nben,\"" + bens + "\",%s\nada," + Objects.toString(adas, "") + ",\n";
+        Map<String, String> files = Map.of("ben/A.java", "unclear");
+        instructor.grade(roster.formatted(""), files);
+        instructor.regrades = true;
+        instructor.decisions = List.of("ben=0.5");
+        instructor.grade(roster.formatted(""), files);
+        assertThat(instructor.upload()).hasContent(roster.formatted("0.5"));
+    }
+
+    @Test
+    void anAbsentStudentIsListedOnce() throws IOException {
+        assertThat(grade("", "", Map.of(ADA + "A.java", "50"))).isTrue();
+        assertThat(instructor.lines()).filteredOn(line -> line.contains("Ben Kim")).singleElement().asString()
+                .endsWith(" missing");
     }
 
     @Test
