@@ -58,6 +58,9 @@ final class History {
     private final List<Flush> flushes = new ArrayList<>();
     private final Set<List<String>> witnessed = new HashSet<>();
     private final Set<List<Object>> reported = new HashSet<>();
+    private final Set<String> acknowledgedTokens = new HashSet<>();
+    /// The tokens that a client has seen and a master has later lacked. Some were only read, and never acknowledged.
+    private final Set<String> lostTokens = new HashSet<>();
 
     History(Lineage lineage, Consumer<String> violation, Anomalies anomalies) {
         this.lineage = lineage;
@@ -91,6 +94,9 @@ final class History {
 
     void completed(Operation operation) {
         checkTokens(operation);
+        if (!operation.token().isEmpty()) {
+            acknowledgedTokens.add(operation.token());
+        }
         List<Operation> earlier = operations.computeIfAbsent(operation.key(), _ -> new ArrayList<>());
         for (Operation before : earlier) {
             if (before.end() <= operation.start() && !operation.sees(before)) {
@@ -101,6 +107,11 @@ final class History {
         if (!operation.value().isEmpty() && witnessed.add(List.of(operation.value().getLast(), operation.position().id()))) {
             earlier.add(operation);
         }
+    }
+
+    AppendCounts appendCounts() {
+        long lost = lostTokens.stream().filter(acknowledgedTokens::contains).count();
+        return new AppendCounts(acknowledgedTokens.size(), lost);
     }
 
     private void checkTokens(Operation operation) {
@@ -168,8 +179,11 @@ final class History {
         }
     }
 
-    /// Reports only the first anomaly of a key for each replication ID.
+    /// Counts every lost append, but reports only the first anomaly of a key for each replication ID.
     private void allow(Run.Kind kind, Operation before, Operation after, String reason) {
+        if (kind == Run.Kind.LOST) {
+            lostTokens.add(before.value().getLast());
+        }
         if (!before.token().isEmpty() && reported.add(List.of(kind, after.key(), before.position().id()))) {
             anomalies.record(kind, after.node(), returned(after, without(before)) + ": " + reason);
         }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// The outcome of a script.
 ///
 /// @param violation the first failed check, as `check: details`
-public record Run(Script script, List<Event> events, Optional<String> violation, long millis) {
+public record Run(Script script, List<Event> events, Optional<String> violation, long millis, AppendCounts appends) {
 
     public enum Kind {
         STEP, REPLY, LOG, STATE, MESSAGE, HEARTBEAT, FAILOVER, LOST, STALE, VIOLATION, UNDELIVERED, VALUES, EXPLANATION,

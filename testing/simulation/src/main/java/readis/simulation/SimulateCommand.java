@@ -99,6 +99,7 @@ public final class SimulateCommand implements Callable<Integer> {
             System.err.print(Legend.of(run.script()));
             run.events().stream().filter(event -> NARRATED.contains(event.kind())).forEach(event ->
                     System.out.printf(Locale.ROOT, "%7.3f  %-3s %s%n", event.time() / 1000.0, event.node(), event.text()));
+            System.out.print(run.appends().report());
             return run;
         }
         Tally tally = new Tally();

@@ -56,7 +56,7 @@ public final class Simulation {
             world.violate("exception: " + StackTraces.of(thrown));
         }
         List<Run.Event> events = world.trace.map(Trace::complete).orElse(world.events);
-        return new Run(world.script, List.copyOf(events), world.violation(), world.now());
+        return new Run(world.script, List.copyOf(events), world.violation(), world.now(), world.history.appendCounts());
     }
 
     private void play() {

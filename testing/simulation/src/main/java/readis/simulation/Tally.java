@@ -39,11 +39,13 @@ final class Tally {
     private long aimed;
     private long missed;
     private long millis;
+    private AppendCounts appends = AppendCounts.NONE;
 
     /// Ignores the events of the deployment's start.
     void add(Run run) {
         runs++;
         millis += run.millis();
+        appends = appends.plus(run.appends());
         List<Run.Event> events = run.events().stream().dropWhile(event -> event.kind() != Run.Kind.STEP).toList();
         aimed += run.script().steps().stream().filter(AIMED.asMatchPredicate()).count();
         missed += events.stream().filter(event -> event.kind() == Run.Kind.REPLY && MISS.matcher(event.text()).lookingAt())
@@ -63,6 +65,7 @@ final class Tally {
     String table() {
         return OCCURRENCES.stream().filter(counts::containsKey)
                 .map(found -> "%7s with %s%n".formatted(counts.get(found), found.name())).collect(Collectors.joining())
-                + (aimed == 0 ? "" : "%7s of %s fault triggers ('until' or 'after') never fired%n".formatted(missed, aimed));
+                + (aimed == 0 ? "" : "%7s of %s fault triggers ('until' or 'after') never fired%n".formatted(missed, aimed))
+                + appends.report();
     }
 }

@@ -70,6 +70,31 @@ class HistoryTest {
     }
 
     @Test
+    void everyLostAppendIsCountedOnceThoughOnlyTheFirstIsReported() {
+        lineage.promoted("a", "b", new Position("A", 0), "B", false);
+        assertThat(read(true, "B", 0)).hasLineCount(1);
+        read(true, "B", 0);
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 2));
+    }
+
+    @Test
+    void aStaleReadLosesNoAppend() {
+        assertThat(read(false, "A", 19, "x")).startsWith("STALE");
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 0));
+    }
+
+    @Test
+    void anAppendThatWasReadCountsAsLostOnlyOnceItIsAcknowledged() {
+        List<String> value = List.of("x", "y", "z");
+        history.completed(new History.Operation("k", "", "a", true, new Position("A", 30), 5, 6, value));
+        lineage.promoted("a", "b", new Position("A", 20), "B", false);
+        read(true, "B", 20, "x", "y");
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 0));
+        history.completed(new History.Operation("k", "z", "a", true, new Position("A", 30), 4, 8, value));
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(3, 1));
+    }
+
+    @Test
     void aHandoverMayLoseNothing() {
         lineage.expectSafeHandover("a", true);
         lineage.expectSafeHandover("t", false);

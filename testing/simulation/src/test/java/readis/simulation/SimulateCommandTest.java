@@ -69,6 +69,14 @@ class SimulateCommandTest {
     }
 
     @Test
+    void theAppendsAreCountedForOneRunAndForSeveral() throws IOException, InterruptedException {
+        String counts = "The clients' appends: \\d+ acknowledged, 0 of them lost";
+        Files.writeString(folder.resolve("script"), "standalone a\nload\nwait 1s");
+        assertThat(simulate(0, "script")).containsPattern(counts);
+        assertThat(simulate(0, "script", "--runs", "2")).containsPattern(counts);
+    }
+
+    @Test
     void theLegendGoesToStandardError() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("script"), "standalone a\na> PING");
         simulate(0, "script");
