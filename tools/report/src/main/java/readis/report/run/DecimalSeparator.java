@@ -20,18 +20,14 @@ import readis.report.platform.Table;
 /// @param marks the column of the marks
 record DecimalSeparator(Gradebook gradebook, int marks) {
 
-    /// @param mark with a decimal point, if it has decimals
-    String applyTo(String mark) {
-        return mark.contains(".") && isComma() ? mark.replace('.', ',') : mark;
-    }
-
-    private boolean isComma() {
+    /// A comma or a point. This parses the whole roster.
+    char find() {
         for (String text : evidence()) {
             if (text.matches("\\d+[.,]\\d+")) {
-                return text.contains(",");
+                return text.contains(",") ? ',' : '.';
             }
         }
-        return false;
+        return '.';
     }
 
     private List<String> evidence() {
