@@ -20,6 +20,9 @@ import java.util.Set;
 /// 5. **A doubt about the tests settles no later doubt once a score has ended it.** `HiddenTaskMachineProperties` checks
 ///    this one.
 ///
+/// A doubt, open or settled, lasts only as long as its line of the sheet. Once the folder `ada` matches Ada, the line
+/// `unmatched ada` is [superseded][EarlierRun#superseded]. If a later run cannot match that folder, it is a new doubt.
+///
 /// Say that Bob's exported `work.tar.gz` cannot be graded, and the instructor grades its unpacked files. That score resolves
 /// the doubt. When the next export has the same archive, Bob keeps the score, and is not listed again.
 final class DoubtRules {
@@ -53,6 +56,7 @@ final class DoubtRules {
         DoubtRules rules = new DoubtRules(before, tests);
         findings.forEach(rules::apply);
         List<Doubt> doubts = UnmatchedSubmissions.resolveAssigned(rules.doubts, before, findings, tests);
+        // A superseded line takes its doubts with it.
         List<Doubt> inSheet = doubts.stream().filter(doubt -> students.contains(doubt.student())).toList();
         return UnmatchedSubmissions.followCandidates(withoutObsolete(inSheet, before.tasks().keySet()), tests);
     }

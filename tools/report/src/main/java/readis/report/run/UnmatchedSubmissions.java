@@ -10,6 +10,8 @@ import java.util.Set;
 /// - **The instructor assigns it,** by grading the same files in a folder that is named after a student's ID.
 /// - **All its candidates are settled.** If both `ada` and `Ada Lee` are Ada's, both are unmatched, and Ada is the
 ///   candidate of each. A score for Ada, or a decision about her, then ends both doubts.
+/// - **A later run matches it.** Its line is then [superseded][EarlierRun#superseded], and the doubt is forgotten rather
+///   than settled.
 ///
 /// Like the [DoubtRules], which call it, this reads no file.
 final class UnmatchedSubmissions {
