@@ -1,6 +1,6 @@
 package readis.simulation;
 
-/// How many appends of `load` a server acknowledged, and how many of those a master later lacked.
+/// How many appends of `load` a server acknowledged, and how many of those are missing at the end of the run.
 public record AppendCounts(long acknowledged, long lost) {
 
     static final AppendCounts NONE = new AppendCounts(0, 0);

@@ -58,9 +58,9 @@ final class History {
     private final List<Flush> flushes = new ArrayList<>();
     private final Set<List<String>> witnessed = new HashSet<>();
     private final Set<List<Object>> reported = new HashSet<>();
-    private final Set<String> acknowledgedTokens = new HashSet<>();
-    /// The tokens that a client has seen and a master has later lacked. Some were only read, and never acknowledged.
-    private final Set<String> lostTokens = new HashSet<>();
+    private final List<Operation> appends = new ArrayList<>();
+    /// The latest operation of a master on each key. A run ends with appends to the masters that all nodes agree on.
+    private final Map<String, Operation> latest = new HashMap<>();
 
     History(Lineage lineage, Consumer<String> violation, Anomalies anomalies) {
         this.lineage = lineage;
@@ -95,7 +95,10 @@ final class History {
     void completed(Operation operation) {
         checkTokens(operation);
         if (!operation.token().isEmpty()) {
-            acknowledgedTokens.add(operation.token());
+            appends.add(operation);
+        }
+        if (operation.isOnMaster()) {
+            latest.put(operation.key(), operation);
         }
         List<Operation> earlier = operations.computeIfAbsent(operation.key(), _ -> new ArrayList<>());
         for (Operation before : earlier) {
@@ -110,8 +113,13 @@ final class History {
     }
 
     AppendCounts appendCounts() {
-        long lost = lostTokens.stream().filter(acknowledgedTokens::contains).count();
-        return new AppendCounts(acknowledgedTokens.size(), lost);
+        return new AppendCounts(appends.size(), appends.stream().filter(this::isLost).count());
+    }
+
+    /// Only the final value decides. While two masters compete, each lacks the other's appends, but one side's may survive.
+    private boolean isLost(Operation append) {
+        Operation last = latest.getOrDefault(append.key(), append);
+        return append.end() <= last.start() && !last.sees(append) && !isFlushed(append, last, migrations(append.key()));
     }
 
     private void checkTokens(Operation operation) {
@@ -179,11 +187,8 @@ final class History {
         }
     }
 
-    /// Counts every lost append, but reports only the first anomaly of a key for each replication ID.
+    /// Reports only the first anomaly of a key for each replication ID.
     private void allow(Run.Kind kind, Operation before, Operation after, String reason) {
-        if (kind == Run.Kind.LOST) {
-            lostTokens.add(before.value().getLast());
-        }
         if (!before.token().isEmpty() && reported.add(List.of(kind, after.key(), before.position().id()))) {
             anomalies.record(kind, after.node(), returned(after, without(before)) + ": " + reason);
         }

@@ -84,14 +84,25 @@ class HistoryTest {
     }
 
     @Test
-    void anAppendThatWasReadCountsAsLostOnlyOnceItIsAcknowledged() {
-        List<String> value = List.of("x", "y", "z");
-        history.completed(new History.Operation("k", "", "a", true, new Position("A", 30), 5, 6, value));
-        lineage.promoted("a", "b", new Position("A", 20), "B", false);
-        read(true, "B", 20, "x", "y");
-        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 0));
-        history.completed(new History.Operation("k", "z", "a", true, new Position("A", 30), 4, 8, value));
+    void ofTwoCompetingMastersOnlyTheLosersAppendsAreLost() {
+        lineage.promoted("a", "b", new Position("A", 0), "B", false);
+        history.completed(new History.Operation("k", "z", "b", true, new Position("B", 10), 5, 6, List.of("z")));
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(3, 2));
+        read(true, "A", 20, "x", "y");
         assertThat(history.appendCounts()).isEqualTo(new AppendCounts(3, 1));
+    }
+
+    @Test
+    void anAppendIsNotLostBecauseAConcurrentReadMissesIt() {
+        history.completed(new History.Operation("k", "", "a", true, new Position("A", 10), 4, 6, List.of("x")));
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 0));
+    }
+
+    @Test
+    void aFlushedAppendIsNotLost() {
+        history.flushing("a");
+        read(true, "A", 30);
+        assertThat(history.appendCounts()).isEqualTo(new AppendCounts(2, 0));
     }
 
     @Test
