@@ -36,8 +36,7 @@ class ExpiryBaselineTest {
         ExpiryTrial trial = new ExpiryTrial(effort, seed);
         long filled = liveHeap();
         DoubleSummaryStatistics expired = trial.stale().stream().mapToDouble(Double::doubleValue).summaryStatistics();
-        long afterwards = liveHeap();
-        Reference.reachabilityFence(trial);
+        long afterwards = liveHeapWith(trial);
 
         System.out.printf("Active expiry with active-expire-effort %s%n", effort);
         System.out.printf(Locale.ROOT, "    expired keys among those held: mean %.2f%%, peak %.2f%%%n",
@@ -45,6 +44,15 @@ class ExpiryBaselineTest {
         System.out.printf(Locale.ROOT, "    heap: %.1f MB at the start, %.1f MB at the end%n",
                 (filled - empty) / 1e6, (afterwards - empty) / 1e6);
         return expired.getAverage();
+    }
+
+    /// Keeps the finished trial from being collected while the heap is measured.
+    private static long liveHeapWith(ExpiryTrial trial) {
+        try {
+            return liveHeap();
+        } finally {
+            Reference.reachabilityFence(trial);
+        }
     }
 
     /// The bytes of all reachable objects. Unlike `used_memory`, this includes any index that the trial's objects refer to.
