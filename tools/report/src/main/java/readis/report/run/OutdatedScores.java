@@ -8,7 +8,7 @@ import readis.report.run.ScoreOrigins.Origin;
 /// The doubt about a stored score after the hidden tests or the points have changed.
 ///
 /// **A run ends with status 0 only if each student's score was given by the present hidden tests, or the instructor has
-/// decided to keep it since they changed.** `DoubtMachineProperties` checks this. Every run finds these doubts anew, so
+/// decided to keep it since they changed.** `DoubtMachineProperties` checks this. Every run finds these doubts again, so
 /// undoing a change ends them.
 ///
 /// @param history the doubts after this run's results
