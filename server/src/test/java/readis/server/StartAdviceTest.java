@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -86,6 +87,34 @@ class StartAdviceTest {
         runShell(command + "; ! { " + command + "; } 2>/dev/null");
 
         assertThat(start("--appendonly yes").ask("GET", "k")).isEqualTo(Reply.bulk(value));
+    }
+
+    /// A cluster node takes its role from `nodes.conf`, whatever `replicaof` says.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClusterReplicaCanServeAMastersFile(boolean isRescueFile) throws IOException {
+        int port = FreePorts.next();
+        String file = isRescueFile ? "dump.rdb.rescue" : "dump-%s.rdb".formatted(port);
+        write("--dbfilename " + file, "kept");
+        if (!isRescueFile) {
+            Files.createFile(folder.resolve(file + ".master"));
+        }
+        String nodes = """
+                %s :0@0 myself,slave %2$s 0 0 0 connected
+                %2$s 127.0.0.1:0@0 master - 0 0 0 disconnected 0-16383
+                """.formatted("a".repeat(40), "b".repeat(40));
+        Path nodesFile = Files.writeString(folder.resolve("nodes.conf"), nodes);
+        String options = "--port %s --cluster-enabled yes --cluster-port %s".formatted(port, FreePorts.next());
+
+        List<String> advice = refusal(options);
+        if (isRescueFile) {
+            runShell(after("start again: ", advice.get(2)));
+        }
+        EmbeddedServer server = start(options + " " + after("add: ", advice.get(isRescueFile ? 3 : 2)));
+
+        assertThat(server.ask("GET", "k")).isEqualTo(Reply.bulk("kept"));
+        assertThat(server.ask("ROLE")).asString().contains("master");
+        assertThat(nodesFile).content().contains("myself,slave");
     }
 
     @ParameterizedTest

@@ -60,8 +60,9 @@ record RescueChoice(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim cla
         String moveAway = MoveCommand.aside(List.of(rescue), clock.millis());
         String costs = """
                 Using the rescue file may keep half of the last command, transaction or script, so check its keys. It sets \
-                aside %s, with any writes that the rescue file lacks. Moving the rescue file away gives up the writes that \
-                only it has, on replicas too. Neither command deletes a file."""
+                aside %s, with any writes that the rescue file lacks. If this server then rejoins as a replica, as after a \
+                failover, a sync replaces its data, but not the command's copy of the rescue file. Moving the \
+                rescue file away gives up the writes that only it has, on replicas too. Neither command deletes a file."""
                 .formatted(hasAof ? "the AOF and any snapshot" : "any snapshot");
         Optional<Path> newer = newerFile(snapshot, rescue, hasAof);
         if (isReplica) {
@@ -99,7 +100,7 @@ record RescueChoice(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim cla
 
     private String optionsLine(Path target, boolean isReplica) {
         String options = (target.equals(saves.file()) ? "" : " --dbfilename " + target.getFileName())
-                + (isReplica ? " --replicaof no one" : "");
+                + (isReplica ? " " + StartChecks.AS_MASTER : "");
         return options.isEmpty() ? "" : "\nAfter that command, add:" + options;
     }
 

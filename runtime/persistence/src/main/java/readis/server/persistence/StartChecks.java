@@ -21,6 +21,13 @@ import readis.server.persistence.OrderRecord.Order;
 record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim claim, FileOrder order, OtherServers others,
         IntSupplier port, InstantSource clock) {
 
+    /// Ends the line of options that start a replica as a master. A cluster node takes its role from `nodes.conf`, so
+    /// `replicaof` alone would leave it a replica.
+    static final String AS_MASTER = """
+            --replicaof no one --cluster-enabled no
+            A cluster node then runs outside its cluster. Copy the keys that you need before it rejoins, because a sync \
+            replaces them.""";
+
     /// Also claims the files, and reads the AOF's manifest.
     ///
     /// @throws UnrecoverableException if the server must not start
@@ -66,10 +73,9 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
                     Can't start as a replica: the server that saved %s was a master, and a sync would erase its writes.
                     Compare that file with the master's data first. If the master's is newer, as after a failover and \
                     back, move the file away: a server that follows this one loses its own writes.
-                    To keep the file's writes, start this server as a master. For that, add: --dbfilename %s \
-                    --replicaof no one
+                    To keep the file's writes, start this server as a master. For that, add: --dbfilename %s %s
                     To continue without those writes, as a replica, move them away and start again: %s"""
-                    .formatted(own, own.getFileName(), aside(own)));
+                    .formatted(own, own.getFileName(), AS_MASTER, aside(own)));
         }
         if (!isReplica && saves.hasPoints()) {
             refuse("""
