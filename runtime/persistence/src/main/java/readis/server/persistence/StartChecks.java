@@ -26,7 +26,7 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
     static final String AS_MASTER = """
             --replicaof no one --cluster-enabled no
             A cluster node then runs outside its cluster. Copy the keys that you need before it rejoins, because a sync \
-            replaces them. A YAML group sets the roles itself, so start its node alone, from that node's generated.conf.""";
+            replaces them.""";
 
     /// Also claims the files, and reads the AOF's manifest.
     ///
