@@ -33,6 +33,7 @@ class GroupOptionsTest {
             {port: 1}, {port: 2, role: replica}                         | --cluster-enabled no
             {port: 1}, {port: 2, role: replica}                         | --replicaof localhost 9
             {port: 1, replicaof: localhost 9}, {port: 2, role: replica} | --replicaof no one
+            {port: 1}                                                   | --replicaof localhost 9 --replicaof no one
             """)
     void anOptionThatTheGroupFollowsIsAccepted(String nodes, String options) {
         assertThatCode(() -> check(nodes, options)).doesNotThrowAnyException();
